@@ -11,6 +11,9 @@ const processIo = {
   writeBytes: async (bytes: Uint8Array) => {
     if (!stdout.write(bytes)) await once(stdout, 'drain')
   },
+  // After a failed write, the handler below ends the process.
+  flushStdout: () =>
+    new Promise<void>(resolve => stdout.write('', error => error == null && resolve())),
   isTerminal: stderr.isTTY === true,
   columns: stdout.isTTY ? stdout.columns : null,
 }

@@ -2,7 +2,20 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Client, RefusedError, type Stream, UnreachableError } from '../client/index.js'
 import { escapeControls } from '../lib/index.js'
-import type { WatchEvent } from './api.js'
+import { isUnknownParameter, type WatchEvent } from './api.js'
+import { CommandError, exitCodes } from './errors.js'
+
+/** `from` a revision, or `after` an event id. Empty means from now on. */
+type Position = { readonly from?: number | undefined; readonly after?: string | undefined }
+
+export type StreamOptions = Position & {
+  /** Whether to include security events. */
+  readonly security?: boolean | undefined
+  /** Called with a new event id once all events up to it have been handled. */
+  readonly onProgress?: ((id: string) => Promise<void>) | undefined
+  /** Called with the cluster's revision on the first connection. */
+  readonly onStart?: (revision: number) => void
+}
 
 /** The server's reason for ending the stream. */
 type WatchEnd = { readonly error: string; readonly reason: string }
@@ -20,66 +33,93 @@ const IDLE_TIMEOUT_MS = 60_000
 const NODE_FAULTS: ReadonlySet<string> = new Set(['history-damaged', 'internal'])
 /** More than one try even with a single server, which may be a load balancer. */
 const NODE_FAULTS_MAX = 5
+const TOO_OLD = 'the node runs a release that cannot send security events; upgrade it'
 
 /** Streams every change from a given position. */
 export class ChangeStream {
   readonly #client: Client
   readonly #onEvent: (event: WatchEvent) => Promise<void>
-  /** Where the next connection resumes: `from` a revision, or `after` an event id. Empty means from now on. */
-  #position: { readonly from?: number; readonly after?: string }
+  readonly #options: StreamOptions
+  /** Where the next connection resumes. */
+  #position: Position
   #wasConnected = false
   /** Streams ended by a node's fault since the last change arrived. */
   #nodeFaults = 0
 
   constructor(
     client: Client,
-    from: number | undefined,
+    options: StreamOptions,
     onEvent: (event: WatchEvent) => Promise<void>,
   ) {
     this.#client = client
     this.#onEvent = onEvent
-    this.#position = from === undefined ? {} : { from }
+    this.#options = options
+    const { from, after } = options
+    this.#position = after === undefined ? { from } : { after }
   }
 
-  /** Runs forever. @param onDisconnect called before each reconnect @throws RefusedError if retrying is pointless */
-  async follow(onDisconnect: () => void): Promise<never> {
+  /** Runs forever. @param onDisconnect called before each reconnect @throws RefusedError, CommandError if retrying is pointless */
+  async follow(onDisconnect: (cause: string) => void): Promise<never> {
+    const triedServers = new Set<string>()
     for (;;) {
-      await this.#readStream()
-      onDisconnect()
+      const cause = await this.#readStream()
+      triedServers.add(this.#client.server)
       this.#client.rotateServer()
+      // Once the stream has begun, it outlasts old nodes, because the node that served it may only be restarting.
+      const isHopeless = !this.#wasConnected && triedServers.has(this.#client.server)
+      if (isHopeless) throw new CommandError(cause, exitCodes.refused)
+      onDisconnect(cause)
       await sleep(RECONNECT_MS)
     }
   }
 
-  async #readStream(): Promise<void> {
+  /** @returns why the stream must be opened again */
+  async #readStream(): Promise<string> {
     const idleAbort = new AbortController()
     const timer = setTimeout(() => idleAbort.abort(), IDLE_TIMEOUT_MS)
     try {
-      const request = { method: 'GET', path: '/api/v1/watch', query: this.#position } as const
+      // Older nodes refuse the parameter even if it is false.
+      const query = { ...this.#position, security: this.#options.security || undefined }
+      const request = { method: 'GET', path: '/api/v1/watch', query } as const
       const stream = await this.#client.open(request, idleAbort.signal)
       this.#onConnected(stream)
-      for await (const event of eventsOf(stream, () => timer.refresh()))
-        await this.#handleEvent(event)
+      for await (const events of eventsOf(stream)) {
+        timer.refresh()
+        await this.#handleEvents(events)
+      }
     } catch (error) {
+      if (isUnknownParameter(error, 'security')) return TOO_OLD
       const canRetry = error instanceof UnreachableError || isTransient(error)
       if (!this.#wasConnected || !canRetry || this.#nodeFaults >= NODE_FAULTS_MAX) throw error
     } finally {
       clearTimeout(timer)
     }
+    return 'connection lost'
   }
 
   /** Records the starting revision, so that a disconnect before the first event loses no changes. */
   #onConnected(stream: Stream): void {
-    this.#wasConnected = true
     const revision = stream.header('ipam-revision')
-    if (Object.keys(this.#position).length === 0 && revision !== null)
-      this.#position = { from: Number(revision) + 1 }
+    if (!this.#wasConnected && revision !== null) {
+      this.#options.onStart?.(Number(revision))
+      const { from = Number(revision) + 1, after } = this.#position
+      if (after === undefined) this.#position = { from }
+    }
+    this.#wasConnected = true
   }
 
-  async #handleEvent({ id, type, data }: ServerEvent): Promise<void> {
+  async #handleEvents(events: readonly ServerEvent[]): Promise<void> {
+    const previousId = this.#position.after
+    const end = events.find(({ type }) => type === 'end')
+    for (const event of events) if (event !== end) await this.#handleEvent(event)
+    const { after } = this.#position
+    if (after !== undefined && after !== previousId) await this.#options.onProgress?.(after)
+    if (end !== undefined) this.#handleEnd(JSON.parse(end.data) as WatchEnd)
+  }
+
+  async #handleEvent({ id, data }: ServerEvent): Promise<void> {
     if (id !== null) this.#position = { after: id }
     if (data === '') return
-    if (type === 'end') return this.#handleEnd(JSON.parse(data) as WatchEnd)
     this.#nodeFaults = 0
     return this.#onEvent(JSON.parse(data) as WatchEvent)
   }
@@ -97,16 +137,15 @@ function isTransient(error: unknown): boolean {
   return error instanceof RefusedError && error.status >= 500
 }
 
-/** Parses server-sent events (WHATWG HTML, 9.2). @param onData called for every chunk, including heartbeats */
-async function* eventsOf({ body }: Stream, onData: () => void): AsyncIterable<ServerEvent> {
+/** Parses server-sent events (WHATWG HTML, 9.2). Yields the events that each chunk completes, which may be none. */
+async function* eventsOf({ body }: Stream): AsyncIterable<readonly ServerEvent[]> {
   const decoder = new TextDecoder()
   let text = ''
   for await (const chunk of body) {
-    onData()
     text += decoder.decode(chunk, { stream: true })
     const blocks = text.split('\n\n')
     text = blocks.pop() ?? ''
-    for (const block of blocks) yield eventOf(block.split('\n'))
+    yield blocks.map(block => eventOf(block.split('\n')))
   }
 }
 

@@ -34,6 +34,8 @@ export type ProcessIo = {
   readonly stderr: (text: string) => void
   /** Writes to stdout; resolves when it can accept more data. */
   readonly writeBytes: (bytes: Uint8Array) => Promise<void>
+  /** Resolves once stdout has handed everything to the operating system. Absent if stdout has no buffer. */
+  readonly flushStdout?: () => Promise<void>
   /** Whether stderr is a terminal. */
   readonly isTerminal: boolean
   /** Terminal width of stdout; null or absent if it is not a terminal. */

@@ -148,6 +148,8 @@ type RouteMetadata = {
   readonly links?: { readonly [id: string]: { readonly [parameter: string]: string } }
   /** Schemas that the route no longer uses. They stay in the OpenAPI document, as clients name types after them. */
   readonly formerSchemas?: readonly TSchema[]
+  /** Schemas of a stream's events. OpenAPI cannot attach them to the response, so they appear only as components. */
+  readonly eventSchemas?: readonly TSchema[]
   readonly answers: { readonly [status: number]: AnswerNote }
 }
 

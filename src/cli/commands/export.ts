@@ -210,7 +210,7 @@ async function keepUpdated(
 
   let newestRevision = written.revision
   let wake = deferred<void>()
-  const stream = new ChangeStream(client, written.revision + 1, async ({ revision }) => {
+  const stream = new ChangeStream(client, { from: written.revision + 1 }, async ({ revision }) => {
     newestRevision = Math.max(newestRevision, revision)
     wake.resolve()
   })

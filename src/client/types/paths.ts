@@ -2906,6 +2906,7 @@ export type Paths = {
       query?: {
         readonly from?: number | undefined
         readonly after?: string | undefined
+        readonly security?: boolean | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
         readonly min_revision?: number | undefined

@@ -3617,6 +3617,20 @@ export type SearchResult = {
   readonly former?: HostPeriod | undefined
 }
 
+export type SecurityEvent = {
+  readonly revision: number
+  readonly n: number
+  readonly time: string
+  readonly action: string
+  readonly resource: string
+  readonly before: { readonly [name: string]: unknown } | null
+  readonly after: { readonly [name: string]: unknown } | null
+  readonly user: string
+  readonly details: string
+  readonly client_address: string | null
+  readonly user_agent: string | null
+}
+
 export type Session = {
   readonly user: null | SessionUser
   readonly confined: boolean

@@ -63,7 +63,10 @@ export const AuditEntry = view<Audited, ReturnType<typeof subjectOf>>('AuditEntr
   site: [siteField, ({ site }) => site],
 })
 
-const image = Type.Object({}, { nullable: true, additionalProperties: true })
+export const imageSchema = Type.Object({}, { nullable: true, additionalProperties: true })
+
+/** The name of an event's action, and the event as JSON. */
+export type RenderedEvent = { readonly action: string; readonly json: string }
 
 export const WatchEvent = view<Change>('WatchEvent', {
   revision: [Type.Integer(), ({ revision }) => revision],
@@ -71,8 +74,8 @@ export const WatchEvent = view<Change>('WatchEvent', {
   time: [Type.String(), ({ timeMs }) => timestamp(timeMs)],
   action: [Type.String(), ({ action }) => actionNames[action].event],
   resource: [Type.String(), resourceOf],
-  before: [image, change => presentImage(change, change.before)],
-  after: [image, change => presentImage(change, change.after)],
+  before: [imageSchema, change => presentImage(change, change.before)],
+  after: [imageSchema, change => presentImage(change, change.after)],
   user: [Type.String(), ({ origin }) => origin.actor],
   details: [Type.String({ description: 'A readable description of the change.' }), descriptionOf],
 })
@@ -120,8 +123,8 @@ function subjectOf({ entity, entityId, before, after }: Change) {
   }
 }
 
-/** @returns the action name and the event as JSON, or null if /api/v1 does not expose the action */
-export function watchEvent(change: Change): { action: string; json: string } | null {
+/** @returns null if the change is not one that every reader and every webhook may receive */
+export function watchEvent(change: Change): RenderedEvent | null {
   const { event } = actionNames[change.action]
   if (event === undefined || !isForEveryone(change)) return null
   return { action: event, json: JSON.stringify(WatchEvent.toObject(change)) }

@@ -161,7 +161,8 @@ function operationOf(
   examples: Examples,
 ): Omit<OpenApiOperation, 'security'> {
   const { schemas } = components
-  for (const schema of route.formerSchemas ?? []) schemaOrReference(schema, schemas)
+  for (const schema of [...(route.formerSchemas ?? []), ...(route.eventSchemas ?? [])])
+    schemaOrReference(schema, schemas)
   const responses: { [status: string]: OpenApiResponse } = {}
   for (const [status, note] of Object.entries(route.answers))
     responses[status] = {

@@ -7,11 +7,12 @@ import {
   WHOLE_REVISION,
 } from '../../service/index.js'
 import { HISTORY_DAMAGED_MESSAGE, invalidValueError } from '../answer/api-error.js'
-import { watchEvent } from '../history/events.js'
+import { type RenderedEvent, watchEvent } from '../history/events.js'
+import { securityEvent } from '../history/security-events.js'
 import type { HttpMetrics } from '../metrics.js'
 import { serviceError } from '../refusals/service-refusals.js'
 
-export type WatchEvent = { readonly id: string; readonly action: string; readonly json: string }
+export type WatchEvent = RenderedEvent & { readonly id: string }
 
 /** Server-sent events or WebSocket. */
 export type Transport = Pick<WatchSink, 'heartbeat' | 'drop'> & {
@@ -38,11 +39,16 @@ export function parsePositionId(id: string): ChangePosition {
 }
 
 /** Counts the transport among the open watches until its watch stops. */
-export function sinkOf(transport: Transport, metrics: HttpMetrics): WatchSink {
+export function sinkOf(
+  transport: Transport,
+  metrics: HttpMetrics,
+  hasSecurityEvents: boolean,
+): WatchSink {
   metrics.watchers.inc()
   return {
+    needsAdmin: hasSecurityEvents,
     write: (changes, onDrain) => {
-      const events = changes.flatMap(eventsOf)
+      const events = changes.flatMap(hasSecurityEvents ? eventsWithSecurityOf : eventsOf)
       return events.length === 0 || transport.write(events, onDrain)
     },
     heartbeat: transport.heartbeat,
@@ -68,10 +74,17 @@ function eventsOf(change: ChangeRow): readonly WatchEvent[] {
   return events
 }
 
+/** Security events stay out of `rendered`, because other watchers read it. */
+function eventsWithSecurityOf(change: ChangeRow): readonly WatchEvent[] {
+  const event = securityEvent(change)
+  return event === null ? eventsOf(change) : [{ id: positionId(change), ...event }]
+}
+
 const endMessages = {
   closing: 'The server is closing; connect to another node.',
   'signed-out': 'The session that started this watch has ended.',
   'grant-ended': 'The last grant that let you watch has ended.',
+  'role-ended': 'You are no longer an admin, and only admins may watch security events.',
   'history-damaged': HISTORY_DAMAGED_MESSAGE,
   internal: 'Something went wrong on this node; ask another node.',
 } as const

@@ -16,7 +16,7 @@ const INTERNAL_ERROR = 1011
 const HISTORY_DAMAGED = 4503
 const HISTORY_PRUNED = 4410
 const SIGNED_OUT = 4401
-const GRANT_ENDED = 4403
+const NOT_PERMITTED = 4403
 const CLOSE_REASON_BYTES_MAX = 123
 
 /** Small, as clients have nothing to send. */
@@ -60,7 +60,8 @@ const closeCodes = {
   'history-damaged': HISTORY_DAMAGED,
   internal: INTERNAL_ERROR,
   'signed-out': SIGNED_OUT,
-  'grant-ended': GRANT_ENDED,
+  'grant-ended': NOT_PERMITTED,
+  'role-ended': NOT_PERMITTED,
 } as const
 
 function transportOf(socket: WebSocket, clock: ServiceClock): Transport {

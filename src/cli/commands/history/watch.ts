@@ -2,23 +2,53 @@
 import { Command } from 'commander'
 import { escapeControls } from '../../../lib/index.js'
 import type { WatchEvent } from '../../api.js'
-import { ChangeStream } from '../../change-stream.js'
+import { ChangeStream, type StreamOptions } from '../../change-stream.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
+import { readCursor, writeCursor } from '../../cursor-file.js'
+import { UsageError } from '../../errors.js'
 import { formatCell, isHumanReadable, type Output, show } from '../../output/output.js'
 import { truncateLine } from '../../output/table.js'
 import { wholeNumber } from '../../parse.js'
 
+type Options = { readonly from?: number; readonly security?: boolean; readonly cursorFile?: string }
+
 export function watchCommand(io: ProcessIo): Command {
-  const command = withClientOptions(new Command('watch')).option(
-    '--from <revision>',
-    'start at this revision (default: only new changes)',
-    wholeNumber,
-  )
-  return command.action(async ({ from }: { from?: number }) => {
+  const command = withClientOptions(new Command('watch'))
+    .option('--from <revision>', 'start at this revision (default: only new changes)', wholeNumber)
+    .option(
+      '--security',
+      'also print sign-ins and changes to users, tokens, teams and grants (admins only)',
+    )
+    .option(
+      '--cursor-file <file>',
+      'save the position in this file, and resume from it; --from then applies only to the first run',
+    )
+  return command.action(async ({ from, security, cursorFile }: Options) => {
     const { client, output } = contextOf(command, io)
-    const stream = new ChangeStream(client, from, event => print(event, output))
-    await stream.follow(() => io.stderr('connection lost; trying again\n'))
+    const cursor = cursorFile === undefined ? {} : await cursorOptions(cursorFile, io)
+    const options = { from, security, ...cursor }
+    const stream = new ChangeStream(client, options, event => print(event, output))
+    await stream.follow(cause => io.stderr(`${cause}; trying again\n`))
   })
+}
+
+async function cursorOptions(path: string, io: ProcessIo): Promise<StreamOptions> {
+  if (path === '') throw new UsageError('--cursor-file needs the name of a file')
+  const after = (await readCursor(path)) ?? undefined
+  return {
+    after,
+    onStart: revision => {
+      if (after === undefined || Number.parseInt(after, 10) <= revision) return
+      io.stderr(
+        `warning: ${path} is ahead of the cluster's revision ${revision}, so changes are skipped until ${after}. If the cluster was restored or replaced, delete the file\n`,
+      )
+    },
+    onProgress: async id => {
+      // Output that is still in this process's buffer would be lost in a crash.
+      await io.flushStdout?.()
+      await writeCursor(path, id)
+    },
+  }
 }
 
 async function print(event: WatchEvent, output: Output): Promise<void> {
@@ -36,7 +66,7 @@ function cellsOf({ time, revision, action, resource, user, details = '' }: Watch
 
 async function describe(event: WatchEvent, { columns, paint }: Output): Promise<string> {
   const { time, revision, action, resource, user, details = '' } = event
-  const colour = /(released|expired|deleted|removed)$/.test(action) ? 'bad' : 'good'
+  const colour = /(released|expired|deleted|removed|failed)$/.test(action) ? 'bad' : 'good'
   const summary = `${escapeControls(details)}${changesOf(event)}`
   const line = `${time}  ${String(revision).padStart(8)}  ${action.padEnd(22)}  ${resource}  ${escapeControls(user)}  ${summary}`
   // In a narrow terminal, show only the time and the description.

@@ -8,6 +8,8 @@ import { changeSeenBy } from './readers.js'
 
 /** A watcher's connection, in its protocol. */
 export type WatchSink = {
+  /** Whether it sends what only admins may see, so that the watch must end with that role. */
+  readonly needsAdmin: boolean
   /** @returns false if the send buffer is full; then wait for `onDrain` */
   write(changes: readonly ChangeRow[], onDrain: () => void): boolean
   /** Not called while the send buffer is full. */
@@ -20,9 +22,11 @@ export type WatchSink = {
   onStop(): void
 }
 
+type LostAccess = 'signed-out' | 'role-ended' | 'grant-ended'
+
 /** After `closing`, `history-damaged` and `internal`, another node can go on from the same position. */
 export type WatchEnd =
-  | { readonly code: 'signed-out' | 'grant-ended' | 'closing' | 'history-damaged' | 'internal' }
+  | { readonly code: LostAccess | 'closing' | 'history-damaged' | 'internal' }
   | { readonly code: 'history-pruned'; readonly oldestRevision: number }
 
 export class Watcher {
@@ -90,11 +94,17 @@ export class Watcher {
   }
 
   #checkAuthorized(): boolean {
-    const code = this.access.isStillAuthorized() ? this.#endOfGrants() : 'signed-out'
+    const code = this.#lostAccess()
     if (code === null) return true
     this.stop()
     this.sink.end({ code })
     return false
+  }
+
+  #lostAccess(): LostAccess | null {
+    if (!this.access.isStillAuthorized()) return 'signed-out'
+    if (this.sink.needsAdmin && this.access.rights?.permits('admin') !== true) return 'role-ended'
+    return this.#endOfGrants()
   }
 
   #endOfGrants(): 'grant-ended' | null {

@@ -1,10 +1,15 @@
 // Tests that `ipam watch` describes each change, and resumes after a lost connection.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer as createHttpServer } from 'node:http'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Test } from 'tap'
 import { createProgram, runProgram } from '../../../../src/cli/index.js'
 import { parseChangeLine } from '../../../../src/store/tables/change-encoding.js'
 import { startHarness } from '../../../http/harness.js'
+import { startOffice } from '../../../http/subnet/office.js'
 import { ipam } from '../../../support/command-line.js'
 import { t } from '../../../support/tap.js'
 
@@ -27,8 +32,8 @@ async function watch(server: string, args: readonly string[], lines: number) {
     writeBytes: async () => undefined,
     isTerminal: false,
   }
-  await runProgram(createProgram(io, []), ['watch', ...args], io)
-  return { out, err }
+  const code = await runProgram(createProgram(io, []), ['watch', ...args], io)
+  return { out, err, code }
 }
 
 /** A TCP proxy to the server, whose connections the test can break. */
@@ -93,4 +98,64 @@ t.test('damaged history is read from the next server, or reported if there is no
   ])
   t.match(both.out, /cluster_created.*\n.*vrf_created/)
   t.match(alone, { out: /^$/, err: /history on this node is damaged; ask another node/ })
+})
+
+/** Refuses `security` as 1.5.0 does. */
+async function startOldNode(t: Test): Promise<string> {
+  const server = createHttpServer((_, response) => {
+    const refusal = { error: 'Unknown query parameter', field: 'security', known: ['from'] }
+    response.writeHead(400).end(JSON.stringify(refusal))
+  })
+  await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
+  t.teardown(() => server.close())
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+}
+
+function temporaryFile(t: Test): string {
+  const directory = mkdtempSync(join(tmpdir(), 'ipam-cursor-'))
+  t.teardown(() => rmSync(directory, { recursive: true }))
+  return join(directory, 'cursor')
+}
+
+async function untilSaved(path: string, revision: number): Promise<void> {
+  while (!readFileSync(path, 'utf8').startsWith(`${revision}.`)) await sleep(10)
+}
+
+t.test('--security skips nodes that are too old, also after a lost connection', async t => {
+  const office = await startOffice(t)
+  const cursor = temporaryFile(t)
+  writeFileSync(cursor, '')
+  const args = ['--security', '--token', await office.token('admin'), '--cursor-file', cursor]
+  const old = await startOldNode(t)
+  const alone = await watch(old, args, 1)
+  t.match(alone, { code: 1, out: /^$/, err: /^error: .* cannot send security events/ })
+  const proxy = await startProxy(t, office.harness.port)
+  const watching = watch(`${old},${proxy.url}`, args, 1)
+  await untilSaved(cursor, office.harness.gateway.store.appliedIndex())
+  for (const socket of proxy.sockets) socket.destroy()
+  await office.login('reader', 'wrong')
+  const { out, err } = await watching
+  t.match(out, /sign_in_failed .* Failed sign-in as reader from 127\.0\.0\.1\n$/)
+  t.match(err, /cannot send security.*\nconnection lost.*\n.*cannot send security/)
+})
+
+t.test('--cursor-file resumes after the last event that was written', async t => {
+  const harness = await startHarness(t, {}, '10.0.0.0/24')
+  const allocate = () => ipam(['allocate', '-n', 'net-1'], { IPAM_SERVER: harness.url })
+  const cursor = temporaryFile(t)
+  writeFileSync(cursor, '')
+  const args = ['--cursor-file', cursor, '--from', '3']
+  const first = watch(harness.url, args, 2)
+  await allocate()
+  await untilSaved(cursor, 3)
+  // The first run fails while it writes this event.
+  await allocate()
+  await first
+  await allocate()
+  t.match((await watch(harness.url, args, 2)).out, /^.*10\.0\.0\.2\n.*10\.0\.0\.3\n$/)
+  writeFileSync(cursor, 'notes')
+  t.match(await watch(harness.url, args, 1), { code: 2, err: /is not a cursor file/ })
+  t.equal(readFileSync(cursor, 'utf8'), 'notes')
+  const nowhere = await watch(harness.url, ['--cursor-file', `${cursor}-missing/cursor`], 1)
+  t.match(nowhere, { code: 1, err: /cannot write the cursor file/ })
 })

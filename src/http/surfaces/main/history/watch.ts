@@ -1,8 +1,11 @@
 // GET /api/v1/watch: streams every change in order, as server-sent events or over WebSocket.
 import { type Static, Type } from '@sinclair/typebox'
 import { type ChangePosition, startPosition } from '../../../../service/index.js'
+import { unauthorized } from '../../../access/token-errors.js'
+import { ApiError } from '../../../answer/api-error.js'
 import { recordResponseMetrics, sendText } from '../../../answer/send.js'
 import type { Call } from '../../../call.js'
+import { SecurityEvent } from '../../../history/security-events.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { EVENT_STREAM, openEventStream } from '../../../watch/event-stream.js'
 import { parsePositionId, sinkOf, type Transport } from '../../../watch/events.js'
@@ -24,6 +27,12 @@ const WatchQuery = Type.Object({
       description: 'Continue after this event, `revision.n`; the same as the header Last-Event-ID.',
     }),
   ),
+  security: Type.Optional(
+    Type.Boolean({
+      description:
+        'Also send sign-ins and changes to users, tokens, teams and grants, each as a SecurityEvent. Only for admins.',
+    }),
+  ),
 })
 
 const watchRoute: Route = defineRoute({
@@ -39,6 +48,7 @@ const watchRoute: Route = defineRoute({
   reads: true,
   query: WatchQuery,
   takes: ['Last-Event-ID'],
+  eventSchemas: [SecurityEvent.schema],
   answers: {
     200: { description: 'A stream of WatchEvent.', type: 'text/event-stream' },
     410: {
@@ -48,6 +58,8 @@ const watchRoute: Route = defineRoute({
   },
   handle: (call, { query }) => {
     const { response, upgrade } = call
+    const { security = false } = query
+    if (security) requireAdmin(call)
     const start = watchStart(call, query)
     if (call.request.method === 'HEAD') {
       // Only validates the start: throws 410, as GET would.
@@ -55,9 +67,9 @@ const watchRoute: Route = defineRoute({
       sendText(call, 200, '', EVENT_STREAM, undefined)
       return null
     }
-    if (upgrade !== null) acceptWebSocket(call, upgrade, open => watch(call, start, open))
+    if (upgrade !== null) acceptWebSocket(call, upgrade, open => watch(call, start, security, open))
     else if (!response.destroyed) {
-      const unsubscribe = watch(call, start, position => openEventStream(call, position))
+      const unsubscribe = watch(call, start, security, position => openEventStream(call, position))
       response.once('close', () => {
         unsubscribe()
         recordResponseMetrics(call, 200)
@@ -67,14 +79,28 @@ const watchRoute: Route = defineRoute({
   },
 })
 
+/** Like the list of users, security events need an admin even with `auth.core: open`. @throws ApiError 401, 403 */
+function requireAdmin({ access }: Call): void {
+  if (access.caller === null) throw unauthorized('admin')
+  access.isOpen = false
+  if (access.rights?.permits('admin')) return
+  throw new ApiError(
+    403,
+    'not-permitted',
+    'Only an admin may watch security events, and not with a token that is restricted to a scope or level.',
+    { permission: 'admin' },
+  )
+}
+
 function watch(
   call: Call,
   start: ChangePosition | null,
+  hasSecurityEvents: boolean,
   open: (position: ChangePosition) => Transport | null,
 ): () => void {
   return call.access.watch(start, position => {
     const transport = open(position)
-    return transport && sinkOf(transport, call.app.metrics)
+    return transport && sinkOf(transport, call.app.metrics, hasSecurityEvents)
   })
 }
 
