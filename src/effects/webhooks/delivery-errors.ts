@@ -31,9 +31,11 @@ const textByCode: { readonly [code: string]: string } = {
   HPE_INVALID_CONSTANT: 'the answer is not HTTP',
 }
 
-/** @returns null for a 2xx status */
-export function describeAnswer(statusCode: number): string | null {
+/** @param isForwarded whether a proxy carried the request without a tunnel @returns null for a 2xx status */
+export function describeAnswer(statusCode: number, isForwarded = false): string | null {
   if (statusCode >= 200 && statusCode < 300) return null
+  if (isForwarded && statusCode >= 400)
+    return `answered with status ${statusCode}; with plain HTTP, that may be the proxy's answer`
   const isRedirect = statusCode >= 300 && statusCode < 400
   return `answered with status ${statusCode}${isRedirect ? '; redirects are not followed' : ''}`
 }

@@ -86,7 +86,8 @@ export function openWebhookTransport(options: WebhookTransportOptions): WebhookT
         const url = checkedUrl(text, policy)
         const request: OutgoingRequest = { url, headers, body, lookup: lookupWith(policy) }
         const head = await withDeadline(signal, timeoutMs, deadline => send(request, deadline))
-        return { ...head, error: describeAnswer(head.statusCode) }
+        const isForwarded = url.protocol === 'http:' && outbound?.isProxied(url) === true
+        return { ...head, error: describeAnswer(head.statusCode, isForwarded) }
       } catch (error) {
         signal.throwIfAborted()
         return { statusCode: null, error: describeError(error, outbound?.adviceFor(error)) }

@@ -66,9 +66,10 @@ export class Outbound {
     })
     try {
       const answer = await orAborted(exchange(agent), signal).catch((error: unknown) => {
+        if (url.protocol === 'http:' && isReset(error)) throw proxyFailure(null, error, signal)
         // A TypeError means that the request itself is invalid.
         const isUnrelated = proxyStatus === 200 || error instanceof TypeError
-        throw isUnrelated ? error : tunnelError(proxyStatus, error, signal)
+        throw isUnrelated ? error : proxyFailure(proxyStatus, error, signal)
       })
       // The library presents the refusal of a tunnel as if it were the destination's response.
       if (proxyStatus !== 200) throw refusal(answer.statusCode)
@@ -99,7 +100,7 @@ function credentialHeaders({ username, password }: URL): Record<string, string> 
 }
 
 /** @param proxyStatus null if the proxy has not answered */
-function tunnelError(proxyStatus: number | null, error: unknown, signal: AbortSignal): ProxyError {
+function proxyFailure(proxyStatus: number | null, error: unknown, signal: AbortSignal): ProxyError {
   if (proxyStatus !== null) return refusal(proxyStatus)
   if (signal.aborted) return new ProxyError('the proxy did not answer in time')
   const { code, message } = error as NodeJS.ErrnoException
@@ -124,6 +125,10 @@ function checkForwardedAnswer({ statusCode, retryAfter }: Head): void {
     throw new ProxyError(
       `the proxy answered with status ${statusCode}; with plain HTTP, that may be the destination's answer`,
     )
+}
+
+function isReset(error: unknown): boolean {
+  return ['ECONNRESET', 'EPIPE'].includes((error as NodeJS.ErrnoException).code ?? '')
 }
 
 function isUnreachable(error: unknown): boolean {

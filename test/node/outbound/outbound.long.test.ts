@@ -92,7 +92,7 @@ t.test('plain HTTP is forwarded, unless no_proxy exempts it', async t => {
   }
   const forwarded = proxy.requests.map(({ url }) => url)
   t.strictSame(forwarded, Array(3).fill(`http://127.0.0.2:${port}/x?y`))
-  t.match(await post(`http://127.0.0.2:${port}/404`), { statusCode: 404 })
+  t.match(await post(`http://127.0.0.2:${port}/404`), { statusCode: 404, error: /proxy's/ })
   t.match(await post(`http://127.0.0.2:${port}/busy`), { statusCode: 503, retryAfter: '7' })
   await proxy.closed()
 })
