@@ -1,7 +1,6 @@
 // Sends test webhooks and test mails. The node that gets the request sends them immediately, without retries.
-import type { Webhook } from '../ledger/index.js'
 import { sendTestMail, type TestMailDependencies } from './mail/test-mail.js'
-import { buildWebhookHeaders } from './webhooks/webhook-body.js'
+import { buildWebhookRequest, type WebhookTarget } from './webhooks/webhook-request.js'
 import type { WebhookTransport } from './webhooks/webhook-transport.js'
 
 export type TestDeliveriesDependencies = TestMailDependencies & {
@@ -19,8 +18,6 @@ export type WebhookTestResult = {
   readonly error: string | null
 }
 
-const SECRET_LOST = 'its secret was encrypted with another cluster secret: create the webhook again'
-
 export class TestDeliveries {
   readonly #dependencies: TestDeliveriesDependencies
 
@@ -34,25 +31,20 @@ export class TestDeliveries {
    * @throws only if `signal` is aborted
    */
   async webhook(
-    webhook: Pick<Webhook, 'url' | 'secret'> & { readonly event?: object },
+    webhook: WebhookTarget & { readonly event?: object },
     signal: AbortSignal,
   ): Promise<WebhookTestResult> {
     const { openSecret, openTransport, timeMs, monotonicMs, uuid } = this.#dependencies
-    const secret = openSecret(webhook.secret)
-    if (secret === null) return { statusCode: null, responseMs: null, error: SECRET_LOST }
     const timestamp = `${new Date(timeMs()).toISOString().slice(0, 19)}Z`
-    const { url, event = { event_type: 'test', timestamp, data: {} } } = webhook
+    const { event = { event_type: 'test', timestamp, data: {} } } = webhook
     const body = Buffer.from(JSON.stringify(event))
-    const headers = buildWebhookHeaders(body, {
-      event: 'test',
-      secret,
-      deliveryId: uuid(),
-      attempt: 1,
-    })
+    const outgoing = { name: 'test', body, deliveryId: uuid(), attempt: 1 }
+    const request = buildWebhookRequest(webhook, outgoing, openSecret)
+    if ('error' in request) return { statusCode: null, responseMs: null, error: request.error }
     const transport = openTransport()
     const startMs = monotonicMs()
     try {
-      const { statusCode, error } = await transport.post({ url, headers, body }, signal)
+      const { statusCode, error } = await transport.post(request.post, signal)
       const responseMs = statusCode === null ? null : Math.round(monotonicMs() - startMs)
       return { statusCode, responseMs, error }
     } finally {

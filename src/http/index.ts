@@ -1,5 +1,6 @@
 // The HTTP API and the console's static files.
 export { isLoopback } from './access/loopback.js'
+export { alertEvent } from './history/alert-events.js'
 export { watchEvent } from './history/events.js'
 export type {
   HttpOptions,

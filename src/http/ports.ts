@@ -1,5 +1,6 @@
 // What the HTTP layer needs from the node.
 import type { Registry } from 'prom-client'
+import type { Webhook } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import type { ClusterFacts, Service, ServiceClock } from '../service/index.js'
 
@@ -25,11 +26,11 @@ export type ListenDependencies = {
 /** Sends a test webhook or email and reports the result. */
 export type TestSender = {
   /**
-   * @param webhook its `secret` is encrypted; its `event` is the body to send, by default that of /ipam
+   * @param webhook its secrets are encrypted; its `event` is the body to send, by default that of /ipam
    * @returns the outcome; `error` is null if the receiver accepted the event
    */
   webhook(
-    webhook: { readonly url: string; readonly secret: string; readonly event?: object },
+    webhook: Webhook & { readonly event?: object },
     signal: AbortSignal,
   ): Promise<{
     readonly statusCode: number | null

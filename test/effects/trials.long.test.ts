@@ -40,11 +40,13 @@ function deliveriesWith(settings: Settings = noSettings): TestDeliveries {
   })
 }
 
+const plainJson = { format: 'json', secretUrl: null, authorization: null } as const
+
 t.test('a test delivery is signed like a real event', async t => {
   const receiver = await new WebhookReceiver().open()
   t.teardown(() => receiver.close())
   receiver.secrets.set('/hook', 'whsec_1')
-  const hook = { url: `${receiver.url}/hook`, secret: 'sealed whsec_1' }
+  const hook = { url: `${receiver.url}/hook`, secret: 'sealed whsec_1', ...plainJson }
   t.match(await deliveriesWith().webhook(hook, signal), { statusCode: 200, error: null })
   t.match(receiver.received, [{ event: 'test', attempt: 1, signatureIsGood: true }])
   t.strictSame(JSON.parse(receiver.received[0]?.body ?? ''), {
@@ -58,10 +60,10 @@ t.test('a failed test delivery reports the reason', async t => {
   const receiver = await new WebhookReceiver().open()
   const { url } = receiver
   await receiver.close()
-  const gone = await deliveriesWith().webhook({ url, secret: 'sealed s' }, signal)
+  const gone = await deliveriesWith().webhook({ url, secret: 'sealed s', ...plainJson }, signal)
   t.match(gone, { statusCode: null, responseMs: null, error: String })
   const undecryptable = await deliveriesWith().webhook(
-    { url, secret: 'of another cluster' },
+    { url, secret: 'of another cluster', ...plainJson },
     signal,
   )
   t.match(undecryptable.error, /another cluster secret/)

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN } from '../../src/auth/password-rules.js'
+import { RETRY_AFTER_MAX_MS } from '../../src/effects/webhooks/retry-after.js'
 import { WORKBOOK_CAPS } from '../../src/export/workbook.js'
 import { defaultHttpOptions as http, PAGE_LIMIT_MAX } from '../../src/http/options.js'
 import { EXPIRES_DAYS_MAX } from '../../src/http/surfaces/region/reservations/reservation-schemas.js'
@@ -71,6 +72,8 @@ const expected: readonly (readonly [row: string, ...numbers: number[]])[] = [
   ['notifications', personal.NOTIFICATIONS_MAX],
   ['webhooks', webhooks.WEBHOOKS_MAX, webhooks.WEBHOOKS_OF_CLUSTER_MAX],
   ['events of a webhook', webhooks.PENDING_MAX],
+  ['pause of a webhook', RETRY_AFTER_MAX_MS / 1000],
+  ['`Authorization` header', webhooks.AUTHORIZATION_CHARACTERS_MAX],
   ['file of an import', IMPORT_BYTES_MAX / 2 ** 20, ROWS_MAX],
   [
     'includes of',

@@ -113,13 +113,20 @@ const laterFields = new Set([
   ...['creatorId', 'apiTokenId'],
   ...['pool', 'blockId', 'owner', 'subnet', 'details'],
   ...['region', 'host', 'madeNetworkId', 'name', 'vlanClaimId', 'filter'],
-  ...['identity', 'tokensUntilMs', 'narrowing'],
+  ...['identity', 'tokensUntilMs', 'narrowing', 'firstMissed'],
 ])
 
 /** A `JSON.stringify` replacer that gives outcomes their recorded form. Only reservations have `holderId`. */
 function asRecorded(this: object, name: string, value: unknown): unknown {
   if (value === null && laterFields.has(name)) return undefined
-  if (['allUsable', 'isService', 'discovered'].includes(name) && value === false) return undefined
+  if (
+    ['allUsable', 'isService', 'discovered', 'hasAuthorization'].includes(name) &&
+    value === false
+  )
+    return undefined
+  const isDefaultOfWebhook =
+    (name === 'format' && value === 'json') || (name === 'resends' && value === 0)
+  if ('seen' in this && isDefaultOfWebhook) return undefined
   if (name === 'groups' && (value as readonly string[]).length === 0) return undefined
   if ('holderId' in this && isImpliedField(this as Reservation, name)) return undefined
   return typeof value === 'bigint' ? `${value}n` : value

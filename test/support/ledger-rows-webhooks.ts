@@ -9,6 +9,15 @@ import type {
 } from '../../src/ledger/index.js'
 import { HIGH_LIMIT, type WithRows } from './ledger-rows-samples.js'
 
+/** The fields of command version 20 in a webhook that uses none of its features. */
+export const noWebhookOptions = {
+  format: 'json',
+  hasAuthorization: false,
+  firstMissed: null,
+  resends: 0,
+} as const
+export const noCredentials = { secretUrl: null, authorization: null } as const
+
 export function webhookRow(set: Partial<Webhook> & { id: number }): Webhook {
   return {
     userId: 1,
@@ -27,6 +36,8 @@ export function webhookRow(set: Partial<Webhook> & { id: number }): Webhook {
     filter: null,
     narrowing: null,
     apiTokenId: null,
+    ...noWebhookOptions,
+    ...noCredentials,
     ...set,
   }
 }

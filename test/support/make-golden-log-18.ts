@@ -53,6 +53,7 @@ import { undoReservations } from './golden-chapters/undo-reservations.js'
 import { unusedNumbers } from './golden-chapters/unused-numbers.js'
 import { vlanDomains } from './golden-chapters/vlan-domains.js'
 import { vrfNumbers } from './golden-chapters/vrf-numbers.js'
+import { webhookOptions } from './golden-chapters/webhooks.js'
 import { wishes } from './golden-chapters/wishes.js'
 import { zones } from './golden-chapters/zones.js'
 import { foundingCommand, writeGoldenFixture } from './golden-recorder.js'
@@ -124,6 +125,7 @@ function record(): readonly ApplyEntry[] {
   referencedBlocks(script)
   fullOutsideRanges(script)
   largeChanges(script)
+  webhookOptions(script, users)
   return script.entries
 }
 

@@ -45,6 +45,10 @@ export class MemoryWebhookRows implements WebhookRows {
     return this.#pending.get(keyOf(webhookId, position)) ?? null
   }
 
+  firstPendingPosition(webhookId: number): HistoryPosition | null {
+    return this.pendingDeliveries(webhookId)[0]?.position ?? null
+  }
+
   pendingCount(webhookId: number): number {
     return this.pendingDeliveries(webhookId).length
   }

@@ -11,6 +11,7 @@ export type ReceivedEvent = {
   readonly attempt: number
   readonly event: string
   readonly body: string
+  readonly authorization: string | undefined
   readonly signatureIsGood: boolean
   readonly status: number
 }
@@ -71,6 +72,7 @@ export class WebhookReceiver {
       attempt: Number(headers['x-ipam-attempt']),
       event: String(headers['x-ipam-event']),
       body: body.toString(),
+      authorization: headers.authorization,
       signatureIsGood: hasValidSignature(
         body,
         String(headers['x-ipam-signature']),

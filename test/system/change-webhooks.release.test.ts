@@ -165,3 +165,46 @@ t.test('a webhook without an owner is retried, and muted once sign-in is require
   t.strictSame(await setup.detailsUpTo('/nobody', 'Created VRF open'), ['Created VRF open'])
   t.equal((await setup.ask(`GET ${PATH}`)).length, 2, 'the admin sees both')
 })
+
+t.test('a disabled webhook raises an alert in Slack, and resends what it missed', async t => {
+  const setup = await start(t)
+  const { receiver } = setup
+  const chat = await new WebhookReceiver().open()
+  t.teardown(() => chat.close())
+  const texts = () => chat.received.map(({ body }) => JSON.parse(body).text)
+  const alerts = {
+    url: `${chat.url}/T0/secret`,
+    format: 'slack',
+    actions: ['alert.*', 'ip_allocated'],
+  }
+  await setup.ask(`POST ${PATH}`, alerts)
+  const hook = await setup.addWebhook('/vrfs', {
+    actions: ['vrf.*'],
+    authorization: 'Bearer abc\n',
+  })
+  await setup.addWebhook('/alerts', { actions: ['alert_resolved'] })
+
+  receiver.statusOf = () => 500
+  const names = Array.from({ length: 12 }, (_, n) => `v${n}`)
+  for (const name of names.slice(0, -1)) await setup.ask('POST /api/v1/vrfs', { name })
+  await until('the alert arrives', () => texts().length > 0)
+  t.match(texts(), [/^Alert \(high\): Stopped, because deliveries kept failing.*: webhook-2\.$/])
+  t.equal(chat.received[0]?.path, '/T0/secret')
+  t.has(await setup.ask(`GET ${hook}`), { is_active: false, disabled_by_failures: true })
+  await setup.ask('POST /api/v1/vrfs', { name: names.at(-1) })
+
+  receiver.statusOf = () => 200
+  await setup.ask(`PATCH ${hook}`, { is_active: true, resend_missed: true })
+  const created = names.map(name => `Created VRF ${name}`)
+  t.strictSame(await setup.detailsUpTo('/vrfs', 'Created VRF v11'), created)
+  const sent = receiver.received.filter(({ path }) => path === '/vrfs')
+  t.ok(sent.every(({ authorization }) => authorization === 'Bearer abc'))
+  const resolved = await until('the alert is resolved', () => setup.bodies('/alerts')[0] ?? false)
+  t.strictSame([resolved.after], await setup.ask('GET /api/v1/alerts?status=resolved'))
+
+  const { id } = await setup.ask('POST /api/v1/networks', { cidr: '10.1.0.0/24' })
+  await setup.ask('POST /api/v1/allocations', { network_id: id, hostname: 'web-1' })
+  await until('the allocation arrives', () => texts().length === 3)
+  t.match(texts()[1], /^Resolved: /)
+  t.equal(texts()[2], 'Allocated 10.1.0.1 to web-1 (by admin)')
+})

@@ -28,7 +28,7 @@ export const WRITES_BY_VERSION: ReadonlyMap<number, (site: Site) => Promise<NewW
   [17, recordsAndRules],
   [18, nameFields],
   [19, zoneLimit],
-  [20, restoredSite],
+  [20, restoredSiteAndWebhooks],
 ])
 
 /** Those of the first version that the older release lacks. None if it has the newest. */
@@ -131,7 +131,7 @@ async function nameFields(site: Site): Promise<NewWrite[]> {
   ]
 }
 
-async function restoredSite(): Promise<NewWrite[]> {
+async function restoredSiteAndWebhooks(): Promise<NewWrite[]> {
   const send = async (site: Site): Promise<object> => {
     const tags = ['site=bonn-old']
     const network = { vrf: 'writers', cidr: `${WRITERS_PREFIX}60.0.0/24`, tags }
@@ -153,7 +153,24 @@ async function restoredSite(): Promise<NewWrite[]> {
       mixed: { status: 200, body: { tags: ['site=bonn-old'] } },
       upgraded: { status: 200, body: { tags: ['site=bonn-new'] } },
     },
+    ...[{ format: 'slack' }, { authorization: 'Bearer abc' }, { actions: ['alert_escalated'] }].map(
+      (fields): NewWrite => ({
+        name: `a webhook with ${JSON.stringify(fields)}`,
+        send: site => tryWebhook(site, fields),
+        mixed: WAITING,
+        upgraded: { status: 201 },
+      }),
+    ),
   ]
+}
+
+/** Deletes the webhook again, because the list of webhooks is compared with that of the older release. */
+async function tryWebhook({ token, url }: Site, fields: object): Promise<object> {
+  const body = { url: 'http://127.0.0.1:9/hook', actions: ['zone_deleted'], ...fields }
+  const answer = await callAs(token, url, '/api/v1/webhooks', { method: 'POST', body })
+  const location = answer.headers.get('location')
+  if (location !== null) await callAs(token, url, location, { method: 'DELETE' })
+  return answer
 }
 
 async function zoneLimit(site: Site): Promise<NewWrite[]> {

@@ -1,9 +1,10 @@
 // ipam webhook: URLs to which changes are sent.
+import { readFileSync } from 'node:fs'
 import { Command, Option } from 'commander'
 import type { Api } from '../../client/index.js'
 import { type ConfirmOptions, checkOf, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
-import { CommandError, exitCodes } from '../errors.js'
+import { CommandError, exitCodes, UsageError } from '../errors.js'
 import { named } from '../named-argument.js'
 import { type Column, formatCell, show, showList } from '../output/output.js'
 import { commaSeparated, textOrNull } from '../parse.js'
@@ -22,7 +23,10 @@ const columns: readonly Column<Api.ChangeWebhook>[] = [
   { title: 'FAILURES', value: hook => hook.failure_count, optional: true },
   { title: 'LAST', value: hook => hook.last_delivery, wide: true },
   { title: 'DESCRIPTION', value: hook => hook.description, text: true, optional: true },
-  { title: 'STOPPED', value: hook => hook.stopped_reason },
+  {
+    title: 'STOPPED',
+    value: hook => hook.stopped_reason ?? (hook.disabled_by_failures ? 'failed deliveries' : null),
+  },
 ]
 
 const deliveryColumns: readonly Column<Api.ChangeDelivery>[] = [
@@ -33,11 +37,14 @@ const deliveryColumns: readonly Column<Api.ChangeDelivery>[] = [
   { title: 'ERROR', value: row => row.error_message, text: true },
 ]
 
-type Options = Pick<Api.NewChangeWebhook, 'actions'> & {
+type Options = Pick<Api.NewChangeWebhook, 'actions' | 'format'> & {
+  authorizationFile?: string
   vrf?: string
   cidr?: string
   description?: string
 }
+
+type EditOptions = Options & { url?: string; enable?: true; disable?: true; resendMissed?: true }
 
 export function webhookCommand(io: ProcessIo): Command {
   const group = new Command('webhook')
@@ -53,29 +60,51 @@ export function webhookCommand(io: ProcessIo): Command {
   return group
 }
 
-function withFilterOptions(command: Command): Command {
+function withSettingOptions(command: Command): Command {
   return withClientOptions(command)
     .option(
       '--actions <a,b>',
-      "only these actions, comma-separated, such as ip_allocated or 'network.*'",
+      "only these actions, comma-separated, such as ip_allocated, 'network.*' or 'alert.*'",
       commaSeparated,
     )
     .option('--vrf <name>', 'only changes in this VRF')
     .option('--cidr <cidr>', 'only changes in this CIDR')
+    .addOption(
+      new Option(
+        '--format <format>',
+        'slack sends a line of text, and keeps the URL secret',
+      ).choices(['json', 'slack']),
+    )
+    .option(
+      '--authorization-file <file>',
+      "send an Authorization header; the file has its value, such as 'Bearer abc'",
+    )
     .option('-d, --description <text>')
 }
 
-function fieldsOf({ actions, vrf, cidr, description }: Options) {
+function fieldsOf({ actions, vrf, cidr, description, format, authorizationFile }: Options) {
   return {
     actions,
     vrf: textOrNull(vrf),
     cidr: textOrNull(cidr),
     description: textOrNull(description),
+    format,
+    authorization:
+      authorizationFile === undefined ? undefined : readAuthorization(authorizationFile),
+  }
+}
+
+/** The value comes from a file, because an argument would show in the process list. An empty name removes the header. */
+function readAuthorization(file: string): string | null {
+  try {
+    return file === '' ? null : readFileSync(file, 'utf8')
+  } catch (error) {
+    throw new UsageError(`cannot read --authorization-file ${file}: ${(error as Error).message}`)
   }
 }
 
 function addCommand(io: ProcessIo): Command {
-  const command = withFilterOptions(new Command('add'))
+  const command = withSettingOptions(new Command('add'))
     .description('add a webhook, and print its signing secret')
     .argument('<url>')
   return command.action(async (url: string, options: Options) => {
@@ -103,26 +132,35 @@ function listCommand(io: ProcessIo): Command {
 }
 
 function editCommand(io: ProcessIo): Command {
-  const command = withFilterOptions(new Command('edit'))
-    .description("change a webhook; '' removes a filter")
+  const command = withSettingOptions(new Command('edit'))
+    .description("change a webhook; '' removes a filter or the Authorization header")
     .addArgument(named(...ID))
-    .option('--url <url>')
+    .option('--url <url>', 'a new URL, which also removes the Authorization header')
     .option('--enable', 'resume deliveries')
-    .addOption(new Option('--disable', 'stop deliveries').conflicts('enable'))
-  return command.action(
-    async (id: string, options: Options & { url?: string; enable?: true; disable?: true }) => {
-      const { client, output } = contextOf(command, io)
-      const { url, enable, disable } = options
-      const body = requireChange({ url, is_active: disable ? false : enable, ...fieldsOf(options) })
-      const answer = await client.call({
-        method: 'PATCH',
-        path: `${PATH}/{id}`,
-        params: { id },
-        body,
-      })
-      await show(output, answer, () => `Webhook ${id} changed.`)
-    },
-  )
+    .addOption(
+      new Option(
+        '--resend-missed',
+        'resume deliveries that kept failing, and send the missed events',
+      ).implies({ enable: true }),
+    )
+    .addOption(new Option('--disable', 'stop deliveries').conflicts(['enable', 'resendMissed']))
+  return command.action(async (id: string, options: EditOptions) => {
+    const { client, output } = contextOf(command, io)
+    const { url, enable, disable, resendMissed } = options
+    const body = requireChange({
+      url,
+      is_active: disable ? false : enable,
+      resend_missed: resendMissed,
+      ...fieldsOf(options),
+    })
+    const answer = await client.call({
+      method: 'PATCH',
+      path: `${PATH}/{id}`,
+      params: { id },
+      body,
+    })
+    await show(output, answer, () => `Webhook ${id} changed.`)
+  })
 }
 
 function testCommand(io: ProcessIo): Command {

@@ -43,6 +43,7 @@ export const ROW_KINDS: Readonly<Record<string, RowKind>> = {
     always: `id url actions vrf cidr description is_active last_delivery failure_count
       created_at created_by stopped_reason`,
     sometimes: 'secret_key',
+    added: 'disabled_by_failures has_authorization format',
   },
   Clock: {
     always: 'time clocks_ahead_seconds standstill_seconds waiting released_at ends_moving',

@@ -424,6 +424,9 @@ export type ChangeWebhook = {
   readonly created_at: string
   readonly created_by: string | null
   readonly stopped_reason: string | null
+  readonly disabled_by_failures: boolean
+  readonly has_authorization: boolean
+  readonly format: 'json' | 'slack'
   readonly warnings?: ReadonlyArray<Warning> | undefined
 }
 
@@ -510,12 +513,19 @@ export type ChangeWebhookPatch = {
         | 'reservation_converted'
         | 'reservation_cancelled'
         | 'reservation_dismissed'
+        | 'alert.*'
+        | 'alert_raised'
+        | 'alert_escalated'
+        | 'alert_resolved'
       >
     | undefined
   readonly vrf?: string | null | undefined
   readonly cidr?: string | null | undefined
   readonly description?: string | null | undefined
+  readonly format?: 'json' | 'slack' | undefined
+  readonly authorization?: string | null | undefined
   readonly is_active?: boolean | undefined
+  readonly resend_missed?: boolean | undefined
 }
 
 export type CheckedIp = {
@@ -2172,6 +2182,9 @@ export type MadeChangeWebhook = {
   readonly created_at: string
   readonly created_by: string | null
   readonly stopped_reason: string | null
+  readonly disabled_by_failures: boolean
+  readonly has_authorization: boolean
+  readonly format: 'json' | 'slack'
   readonly secret_key: string
   readonly warnings?: ReadonlyArray<Warning> | undefined
 }
@@ -2262,6 +2275,8 @@ export type MadeWebhook = {
   readonly created_at: string
   readonly created_by: string | null
   readonly stopped_reason: string | null
+  readonly disabled_by_failures: boolean
+  readonly has_authorization: boolean
   readonly secret_key: string
 }
 
@@ -2646,11 +2661,17 @@ export type NewChangeWebhook = {
         | 'reservation_converted'
         | 'reservation_cancelled'
         | 'reservation_dismissed'
+        | 'alert.*'
+        | 'alert_raised'
+        | 'alert_escalated'
+        | 'alert_resolved'
       >
     | undefined
   readonly vrf?: string | null | undefined
   readonly cidr?: string | null | undefined
   readonly description?: string | null | undefined
+  readonly format?: 'json' | 'slack' | undefined
+  readonly authorization?: string | null | undefined
 }
 
 export type NewCustomField = {
@@ -2893,6 +2914,7 @@ export type NewWebhook = {
     | 'capacity.critical'
   >
   readonly description?: string | null | undefined
+  readonly authorization?: string | null | undefined
 }
 
 export type NewZone = {
@@ -4338,6 +4360,8 @@ export type Webhook = {
   readonly created_at: string
   readonly created_by: string | null
   readonly stopped_reason: string | null
+  readonly disabled_by_failures: boolean
+  readonly has_authorization: boolean
 }
 
 export type WebhookChange = {
@@ -4356,6 +4380,8 @@ export type WebhookChange = {
     | undefined
   readonly description?: string | null | undefined
   readonly is_active?: boolean | undefined
+  readonly authorization?: string | null | undefined
+  readonly resend_missed?: boolean | undefined
 }
 
 export type Webhooks = {

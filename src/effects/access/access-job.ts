@@ -4,6 +4,8 @@ import type { GatewayView } from '../../gateway/index.js'
 import {
   type Alert,
   type IdentityView,
+  isDisabledByFailures,
+  type Loss,
   lossOfWebhook,
   NOWHERE,
   PROMISE_VERSION,
@@ -78,9 +80,7 @@ export class AccessJob {
       const loss = lossOfWebhook(identities, webhook, { ...policy, timeMs })
       if (loss === null)
         nextEndMs = Math.min(nextEndMs, identities.user(webhook.userId)?.tokensUntilMs ?? nextEndMs)
-      // Nobody misses one that was switched off, and that of a deleted user is about to be deleted.
-      else if (webhook.isActive ? loss !== 'user-deleted' : webhook.apiTokenId === REVOKED_TOKEN)
-        stoppedWebhookIds.push(webhook.id)
+      if (hasStopped(webhook, loss)) stoppedWebhookIds.push(webhook.id)
     }
     const stopped = stoppedWebhookIds.join()
     const isRaised = reads.openAlertsOf(NOWHERE).some(({ kind }) => kind === 'webhook-stopped')
@@ -92,4 +92,11 @@ export class AccessJob {
     }
     return nextEndMs - timeMs
   }
+}
+
+/** Nobody misses a webhook that a person has disabled, and that of a deleted user is about to be deleted. */
+function hasStopped(webhook: Webhook, loss: Loss | null): boolean {
+  if (webhook.isActive) return loss !== null && loss !== 'user-deleted'
+  if (webhook.apiTokenId === REVOKED_TOKEN) return loss !== null
+  return isDisabledByFailures(webhook) && loss !== 'user-deleted'
 }

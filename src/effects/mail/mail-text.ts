@@ -92,7 +92,7 @@ const english: Translation = {
     'scope-all-answer': ({ subject }) =>
       `every probed address of the DHCP scope ${subject} answers (if a router does that: ipam dhcp set --no-ping-check)`,
     'webhook-stopped': ({ figure }) =>
-      `${figure === 1 ? 'a webhook has' : `${figure} webhooks have`} stopped for lack of access`,
+      `${figure === 1 ? 'a webhook has' : `${figure} webhooks have`} stopped (for the reason: ipam webhook list)`,
     'scope-unserved': ({ subject }) => `no node serves the DHCP scope ${subject}`,
     cluster: ({ trouble }) => firstClause(trouble?.message ?? ''),
   },
@@ -138,7 +138,7 @@ const chinese: Translation = {
       `DHCP 作用域 ${subject} 可能丢失了租约，新客户端只能获得经过探测的地址`,
     'scope-all-answer': ({ subject }) =>
       `DHCP 作用域 ${subject} 中所有被探测的地址都有应答（若是路由器代答：ipam dhcp set --no-ping-check）`,
-    'webhook-stopped': ({ figure }) => `${figure} 个 Webhook 因失去访问权限而停止`,
+    'webhook-stopped': ({ figure }) => `${figure} 个 Webhook 已停止（查看原因：ipam webhook list）`,
     'scope-unserved': ({ subject }) => `没有节点为 DHCP 作用域 ${subject} 提供服务`,
     cluster: ({ trouble }) => `集群需要处理：${firstClause(trouble?.message ?? '')}`,
   },

@@ -8,6 +8,7 @@ import {
   type HistoryPosition,
   REPORTED_ATTEMPTS_MAX,
   type ReportedAttempt,
+  type Webhook,
 } from '../../ledger/index.js'
 import type { Log } from '../../lib/index.js'
 import { jobSubmitContext } from '../job-commands.js'
@@ -49,14 +50,21 @@ export class DeliveryReports {
   }
 
   /** @param attempt null to record only the cursor, `seen` */
-  add(webhookId: number, seen: HistoryPosition, attempt: ReportedAttempt | null): void {
-    const previous = this.#waiting.get(webhookId)
+  add(
+    { id: webhookId, resends }: Pick<Webhook, 'id' | 'resends'>,
+    seen: HistoryPosition,
+    attempt: ReportedAttempt | null,
+  ): void {
+    const waiting = this.#waiting.get(webhookId)
+    // A report from before a resend has no attempts, because a resend waits until they are recorded.
+    const previous = (waiting?.resends ?? 0) === resends ? waiting : undefined
     const attempts = [...(previous?.attempts ?? []), ...(attempt === null ? [] : [attempt])]
     this.#waiting.set(webhookId, {
       webhookId,
       seen:
         previous !== undefined && comparePositions(previous.seen, seen) > 0 ? previous.seen : seen,
       attempts: attempts.sort((left, right) => comparePositions(left.position, right.position)),
+      ...(resends === 0 ? {} : { resends }),
     })
     this.#sending ??= this.#sendAll()
   }

@@ -8,7 +8,6 @@ import type { GatewayView } from '../../gateway/index.js'
 import type {
   Change,
   Command,
-  DeliveryAttempt,
   HistoryPosition,
   ReportedAttempt,
   Webhook,
@@ -17,9 +16,11 @@ import { runLoggingErrors } from '../job-commands.js'
 import { LeaderGracePeriod } from '../leader-grace-period.js'
 import { RepeatingTask, type RepeatingTaskDependencies, type Sleep } from '../repeating-task.js'
 import { DeliveryReports } from './delivery-reports.js'
+import { inheritedPauseMs, type PauseReads } from './retry-after.js'
 import type { Delivery, WebhookQueue } from './webhook-queue.js'
 import { type WebhookQueueReads, WebhookQueues } from './webhook-queues.js'
 import {
+  type FinishedAttempt,
   type PreparedDelivery,
   prepareDelivery,
   sendDelivery,
@@ -81,12 +82,8 @@ export type WebhookJobReads = WebhookQueueReads & {
   cluster(): { readonly clusterUuid: string; readonly idSpace?: string } | null
   /** X is the second octet of a region's 10.X.Y.0/24. */
   readonly regions: { countryOfX(x: number): { readonly code: string } | null }
-  readonly webhooks: {
+  readonly webhooks: PauseReads & {
     changeAt(position: HistoryPosition): Change | null
-    attemptPage(
-      webhookId: number,
-      window: { readonly skip: number; readonly limit: number },
-    ): { readonly rows: readonly DeliveryAttempt[] }
     attemptCountSince(webhookId: number, sinceMs: number): number
   }
 }
@@ -129,6 +126,11 @@ export class WebhookJob {
     this.#queues = new WebhookQueues(
       () => dependencies.reads,
       () => dependencies.clock.monotonicMs(),
+      webhook =>
+        inheritedPauseMs(dependencies.reads.webhooks, webhook, {
+          nowMs: dependencies.entryTimeMs(),
+          retryMs: options.retryMs,
+        }),
     )
     this.#reports = new DeliveryReports(
       { batchMs, retryMs },
@@ -262,7 +264,7 @@ export class WebhookJob {
       Math.max(0, entryTimeMs() - HOUR_MS),
     )
     if (attemptCount + queue.inFlight < this.#options.perHour) return true
-    queue.pausedUntilMs = clock.monotonicMs() + QUOTA_WAIT_MS
+    queue.pauseUntil(clock.monotonicMs() + QUOTA_WAIT_MS)
     return false
   }
 
@@ -274,6 +276,7 @@ export class WebhookJob {
       watchEvent,
       changeSeenBy,
       clock,
+      entryTimeMs: this.#dependencies.entryTimeMs,
       transport: openTransport(),
       changeAt: position => reads().webhooks.changeAt(position),
       attemptsOf: (id, limit) => reads().webhooks.attemptPage(id, { skip: 0, limit }).rows,
@@ -302,7 +305,8 @@ export class WebhookJob {
   async #send(queue: WebhookQueue, delivery: Delivery, prepared: PreparedDelivery): Promise<void> {
     const { clock, metrics } = this.#dependencies
     const startMs = clock.monotonicMs()
-    let finished: ReportedAttempt
+    const { revision } = queue
+    let finished: FinishedAttempt
     try {
       finished = await this.#attempt(delivery, prepared)
     } catch {
@@ -311,19 +315,21 @@ export class WebhookJob {
       return
     }
     const tookMs = clock.monotonicMs() - startMs
-    queue.isThrottled = finished.error !== null || tookMs > SLOW_MS
-    metrics.ended(finished.error === null ? 'delivered' : 'failed', tookMs / 1000)
-    this.#report(queue, queue.end(delivery), finished)
+    const { reported, pauseMs } = finished
+    if (pauseMs > 0 && queue.revision === revision) queue.pauseUntil(clock.monotonicMs() + pauseMs)
+    queue.isThrottled = reported.error !== null || tookMs > SLOW_MS
+    metrics.ended(reported.error === null ? 'delivered' : 'failed', tookMs / 1000)
+    this.#report(queue, queue.end(delivery), reported)
   }
 
-  #attempt(delivery: Delivery, prepared: PreparedDelivery): Promise<ReportedAttempt> {
+  #attempt(delivery: Delivery, prepared: PreparedDelivery): Promise<FinishedAttempt> {
     this.#sender ??= this.#openSender()
     return sendDelivery(delivery, prepared, this.#options.retryMs, this.#sender, this.#abort.signal)
   }
 
   #report(queue: WebhookQueue, seen: HistoryPosition, finished: ReportedAttempt | null): void {
     queue.reportedAtMs = this.#dependencies.clock.monotonicMs()
-    this.#reports.add(queue.id, seen, finished)
+    this.#reports.add(queue, seen, finished)
   }
 
   /** Records the cursors of webhooks that have long had nothing to send. */
@@ -362,7 +368,7 @@ export class WebhookJob {
     const queue = this.#queues.get(webhookId)
     if (queue === null) return
     for (const finished of attempts) queue.releaseSlot(finished)
-    queue.pausedUntilMs = this.#dependencies.clock.monotonicMs() + UNRECORDABLE_WAIT_MS
     this.#queues.restart(webhookId)
+    queue.pauseUntil(this.#dependencies.clock.monotonicMs() + UNRECORDABLE_WAIT_MS)
   }
 }

@@ -53,6 +53,8 @@ export class WebhookQueue {
   #runningRetry: HistoryPosition | null = null
   /** Last event whose first attempt has ended, or that needs none. */
   #attemptedTo: HistoryPosition
+  /** A resend has moved the cursor back. The queue starts again from there once its running attempts are recorded. */
+  #awaitsRestart = false
 
   constructor(webhook: Webhook, pending: readonly PendingDelivery[], nowMs: number) {
     this.id = webhook.id
@@ -69,6 +71,15 @@ export class WebhookQueue {
   /** The revision of the webhook as it was last loaded. */
   get revision(): number {
     return this.#webhook.revision
+  }
+
+  get resends(): number {
+    return this.#webhook.resends
+  }
+
+  /** Does not shorten a pause that is already in force. */
+  pauseUntil(monotonicMs: number): void {
+    this.pausedUntilMs = Math.max(this.pausedUntilMs, monotonicMs)
   }
 
   get isBusy(): boolean {
@@ -98,8 +109,12 @@ export class WebhookQueue {
 
   /** Reloads the webhook after an attempt was recorded or the webhook was changed. */
   refresh(webhook: Webhook, pending: readonly PendingDelivery[], nowMs: number): void {
+    if (webhook.resends !== this.resends) {
+      this.restart(webhook, pending, nowMs)
+      return
+    }
     const eventsChanged = subscriptionOf(webhook) !== subscriptionOf(this.#webhook)
-    this.#webhook = webhook
+    this.#setWebhook(webhook)
     this.#setPending(pending, nowMs)
     this.#attemptedTo = laterPosition(this.#attemptedTo, webhook.seen)
     this.#readTo = eventsChanged
@@ -114,12 +129,20 @@ export class WebhookQueue {
 
   /** Resets the queue from the replicated state, keeping running attempts. */
   restart(webhook: Webhook, pending: readonly PendingDelivery[], nowMs: number): void {
-    this.#webhook = webhook
+    this.#awaitsRestart = this.isBusy && webhook.resends !== this.resends
+    if (this.#awaitsRestart) return
+    this.#setWebhook(webhook)
     this.#setPending(pending, nowMs)
     this.#readTo = webhook.seen
     this.#attemptedTo = webhook.seen
     this.#queued = []
     this.readAllAtIndex = -1
+  }
+
+  /** An edit ends a pause, so that a corrected URL need not wait for the old receiver's Retry-After. */
+  #setWebhook(webhook: Webhook): void {
+    if (webhook.revision !== this.revision) this.pausedUntilMs = Number.NEGATIVE_INFINITY
+    this.#webhook = webhook
   }
 
   #setPending(pending: readonly PendingDelivery[], nowMs: number): void {
@@ -160,7 +183,7 @@ export class WebhookQueue {
    * @param retryMs wait before the second attempt
    */
   next(times: QueueTimes, retryMs: number): Delivery | null {
-    return this.#skipToRevision !== null
+    return this.#skipToRevision !== null || this.#awaitsRestart
       ? null
       : (this.#nextRetry(times, retryMs) ?? this.#nextFirstAttempt())
   }

@@ -30,14 +30,23 @@ const PAGE_ROWS = 100
 export class WebhookQueues {
   readonly #reads: () => WebhookQueueReads
   readonly #nowMs: () => number
+  readonly #inheritedPauseMs: (webhook: Webhook) => number
   readonly #queues = new Map<number, WebhookQueue>()
   /** Counts the pages of history read, to tell which queue has waited longest for one. */
   #turn = 0
   /** The next round-robin order starts at the first webhook with this id or a higher one. */
   #nextId = 0
 
-  /** @param nowMs the monotonic clock */
-  constructor(reads: () => WebhookQueueReads, nowMs: () => number) {
+  /**
+   * @param nowMs the monotonic clock
+   * @param inheritedPauseMs what is left of a pause that the receiver asked an earlier leader for
+   */
+  constructor(
+    reads: () => WebhookQueueReads,
+    nowMs: () => number,
+    inheritedPauseMs: (webhook: Webhook) => number,
+  ) {
+    this.#inheritedPauseMs = inheritedPauseMs
     this.#reads = reads
     this.#nowMs = nowMs
   }
@@ -73,19 +82,19 @@ export class WebhookQueues {
   #syncOne(webhook: Webhook, term: number): WebhookQueue {
     const { webhooks } = this.#reads()
     const nowMs = this.#nowMs()
-    const queue = this.#queues.get(webhook.id)
-    if (queue === undefined) return this.#add(webhook, term)
-    if (queue.term !== term) queue.restart(webhook, webhooks.pendingDeliveries(webhook.id), nowMs)
-    else if (queue.revision !== webhook.revision)
+    const queue = this.#queues.get(webhook.id) ?? this.#add(webhook)
+    if (queue.term !== term) {
+      queue.restart(webhook, webhooks.pendingDeliveries(webhook.id), nowMs)
+      queue.pauseUntil(nowMs + this.#inheritedPauseMs(webhook))
+    } else if (queue.revision !== webhook.revision)
       queue.refresh(webhook, webhooks.pendingDeliveries(webhook.id), nowMs)
     queue.term = term
     return queue
   }
 
-  #add(webhook: Webhook, term: number): WebhookQueue {
-    const pending = this.#reads().webhooks.pendingDeliveries(webhook.id)
-    const queue = new WebhookQueue(webhook, pending, this.#nowMs())
-    queue.term = term
+  /** The new queue belongs to no term, so its caller loads it. */
+  #add(webhook: Webhook): WebhookQueue {
+    const queue = new WebhookQueue(webhook, [], this.#nowMs())
     this.#queues.set(webhook.id, queue)
     // Keep the map sorted by id, which is the round-robin order.
     const sorted = [...this.#queues].sort(([left], [right]) => left - right)

@@ -13,13 +13,15 @@ import {
   webhookEventsOf,
 } from '../../ledger/index.js'
 import { deliveryUuid } from '../../lib/index.js'
-import { buildWebhookBody, buildWebhookHeaders, type PayloadContext } from './webhook-body.js'
+import { retryAfterMs } from './retry-after.js'
+import { buildWebhookBody, type PayloadContext } from './webhook-body.js'
 import { type Delivery, retryDelayMs } from './webhook-queue.js'
+import { buildWebhookRequest } from './webhook-request.js'
 import type { WebhookAnswer, WebhookPost, WebhookTransport } from './webhook-transport.js'
 
 export type WebhookSenderDependencies = {
   readonly changeAt: (position: HistoryPosition) => Change | null
-  /** The change as /api/v1/watch sends it to every role; null if it does not. */
+  /** The change or alert as a webhook of /api/v1 gets it; null if it is never sent. */
   readonly watchEvent: (change: Change) => { readonly action: string; readonly json: string } | null
   /** The change as the webhook's maker may see it now; null if not at all. */
   readonly changeSeenBy: (webhook: Webhook, change: Change) => Change | null
@@ -31,6 +33,8 @@ export type WebhookSenderDependencies = {
   readonly context: PayloadContext & { readonly idSpace: string }
   readonly transport: WebhookTransport
   readonly clock: { monotonicMs(): number }
+  /** The cluster's current time, ms since 1970. */
+  readonly entryTimeMs: () => number
 }
 
 /** The request, or why there is none; `event` is recorded in either case. */
@@ -39,8 +43,12 @@ export type PreparedDelivery = { readonly event: DeliveryEvent } & (
   | { readonly error: string }
 )
 
-const SECRET_LOST =
-  'its secret was sealed with another cluster secret; delete the webhook and register it anew'
+export type FinishedAttempt = {
+  readonly reported: ReportedAttempt
+  /** How long the receiver has asked to be sent nothing, with Retry-After; otherwise 0. */
+  readonly pauseMs: number
+}
+
 const CHANGE_PRUNED = 'history does not reach back to the event any more'
 const CHANGE_HIDDEN = 'no grant of its maker covers the event any more'
 /** How many past attempts are searched for the name of an event whose change was pruned. */
@@ -62,12 +70,10 @@ export function prepareDelivery(
   const message = seen && messageOf(webhook, seen, dependencies)
   if (message === null) return prunedDelivery(webhook, delivery, dependencies)
   const { event, name, body } = message
-  const secret = dependencies.openSecret(webhook.secret)
-  if (secret === null) return { event, error: SECRET_LOST }
   const { position, attempt } = delivery
   const deliveryId = deliveryUuid(dependencies.context.idSpace, webhook.id, position)
-  const headers = buildWebhookHeaders(body, { event: name, secret, deliveryId, attempt })
-  return { event, post: { url: webhook.url, body, headers } }
+  const outgoing = { name, body, deliveryId, attempt }
+  return { event, ...buildWebhookRequest(webhook, outgoing, dependencies.openSecret) }
 }
 
 /** A retry is sent even if the webhook no longer subscribes to the event. */
@@ -108,23 +114,26 @@ export async function sendDelivery(
   { position, attempt }: Delivery,
   prepared: PreparedDelivery,
   retryMs: number,
-  { transport, clock }: WebhookSenderDependencies,
+  { transport, clock, entryTimeMs }: WebhookSenderDependencies,
   signal: AbortSignal,
-): Promise<ReportedAttempt> {
+): Promise<FinishedAttempt> {
   const startMs = clock.monotonicMs()
   const answer: WebhookAnswer =
     'post' in prepared
       ? await transport.post(prepared.post, signal)
       : { statusCode: null, error: prepared.error }
   const { statusCode, error } = answer
-  return {
+  const pauseMs = error === null ? 0 : retryAfterMs(answer.retryAfter, entryTimeMs())
+  const willRetry = error !== null && attempt < DELIVERY_ATTEMPTS_MAX
+  const reported = {
     position,
     event: prepared.event,
     attempt,
     statusCode,
-    error,
+    error:
+      pauseMs === 0 ? error : `${error}; pausing for ${Math.ceil(pauseMs / 1000)} s (Retry-After)`,
     responseMs: statusCode === null ? null : Math.round(clock.monotonicMs() - startMs),
-    retryMs:
-      error === null || attempt === DELIVERY_ATTEMPTS_MAX ? 0 : retryDelayMs(retryMs, attempt),
+    retryMs: willRetry ? Math.max(pauseMs, retryDelayMs(retryMs, attempt)) : 0,
   }
+  return { reported, pauseMs }
 }

@@ -1,7 +1,9 @@
-// What /api/v1 and /ipam both need to create a webhook: the check of its URL, and its secret.
-import { checkWebhookUrl } from '../../ledger/index.js'
-import { ApiError, invalidSecret } from '../answer/api-error.js'
+// What /api/v1 and /ipam both need to create or edit a webhook: the check of its URL, and its secrets.
+import { AUTHORIZATION_CHARACTERS_MAX, checkWebhookUrl } from '../../ledger/index.js'
+import { becauseIt } from '../../lib/index.js'
+import { ApiError, invalidSecret, invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
+import { stoppedReasonOf } from '../resources/webhooks.js'
 import { refuseBeforeLog } from './refuse-before-log.js'
 
 const SECRET_PREFIX = 'whsec_'
@@ -13,6 +15,42 @@ export function requireUrl(field: 'url' | 'webhook_url', text: string): void {
   if (url === null || !/^https?:$/.test(url.protocol))
     throw invalidSecret(field, 'it must be a URL that begins with http:// or https://')
   refuseBeforeLog(checkWebhookUrl(text, field))
+}
+
+/**
+ * Checks the value of an Authorization header, and encrypts it as it is stored. null and undefined are passed through.
+ * @throws ApiError 400, without the value
+ */
+export function sealedAuthorization<Absent extends null | undefined>(
+  { app }: Call,
+  text: string | Absent,
+): string | Absent {
+  if (typeof text !== 'string') return text
+  const value = text.trim()
+  const max = AUTHORIZATION_CHARACTERS_MAX
+  if (value.length > max) throw invalidSecret('authorization', becauseIt('characters-max', { max }))
+  if (!/^[ -~]+$/.test(value))
+    throw invalidSecret('authorization', 'it must be one line of ASCII text, such as Bearer abc')
+  if (/^authorization\s*:/i.test(value))
+    throw invalidSecret('authorization', "it must be only the header's value, such as Bearer abc")
+  return app.service.secrets.seal(value, 'webhook')
+}
+
+/**
+ * The command's field for `resend_missed`. The leader skips the events of a webhook whose owner has lost access, so
+ * resending them now would lose them for good.
+ * @throws ApiError 400
+ */
+export function resendOf(
+  call: Call,
+  id: number,
+  isWanted = false,
+): { readonly resendMissed?: true } {
+  if (!isWanted) return {}
+  const webhook = call.view.reads.webhooks.webhook(id)
+  const loss = webhook && stoppedReasonOf(webhook, call)
+  if (loss === null) return { resendMissed: true }
+  throw invalidValueError('resend_missed', true, `the webhook has lost its access (${loss})`)
 }
 
 /** A new signing key, encrypted as it is stored. */

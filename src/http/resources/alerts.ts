@@ -7,8 +7,10 @@ import { enumSchemaOf } from '../answer/schema-parts.js'
 import { timestamp } from '../answer/timestamps.js'
 import type { Language } from '../request/language.js'
 
+type AlertFacts = Pick<Alert, 'kind' | 'severity' | 'subject' | 'figure' | 'trouble'>
+
 /** `figure` is hundredths of a percent for a network or scope, a time for expiry, and a number of MACs for a conflict. */
-export function alertMessage(alert: Alert, language: Language): string {
+export function alertMessage(alert: AlertFacts, language: Language): string {
   const { kind, subject, figure } = alert
   switch (kind) {
     case 'utilization': {
@@ -50,8 +52,8 @@ export function alertMessage(alert: Alert, language: Language): string {
       return alert.trouble?.message ?? ''
     case 'webhook-stopped':
       return language === 'zh'
-        ? `因令牌被吊销或创建者失去权限而停止：${subject}`
-        : `Stopped, because the token was revoked or the maker lost access: ${subject}.`
+        ? `因投递持续失败、令牌被吊销或创建者失去权限而停止：${subject}`
+        : `Stopped, because deliveries kept failing, the token was revoked or the owner lost access: ${subject}.`
     case 'expiry':
       return language === 'zh'
         ? `${subject}的分配将于${timestamp(figure)}到期`

@@ -1,11 +1,13 @@
 // What the webhooks of /ipam and /api/v1 have in common.
 import { Type } from '@sinclair/typebox'
 import {
+  AUTHORIZATION_CHARACTERS_MAX,
   type DeliveryAttempt,
+  isDisabledByFailures,
   type Loss,
   losses,
   lossOfWebhook,
-  type Webhook as WebhookRow,
+  type WebhookWithoutSecret,
 } from '../../ledger/index.js'
 import { description, stringOrNull } from '../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, type ViewFields, view } from '../answer/view.js'
@@ -26,7 +28,18 @@ export const url = Type.String({
 
 export const webhookDescription = { ...description, maxLength: DESCRIPTION_CHARS_MAX }
 
-export type WebhookWithoutSecret = Omit<WebhookRow, 'secret'>
+export const authorization = Type.Unsafe<string | null>(
+  Type.String({
+    nullable: true,
+    writeOnly: true,
+    description: `The value of the Authorization header to send, such as \`Bearer abc\`, of at most ${AUTHORIZATION_CHARACTERS_MAX} characters. It is stored encrypted and never returned. null, or a new URL without this field, removes it.`,
+  }),
+)
+
+export const resendMissed = Type.Boolean({
+  description:
+    'With `is_active: true`, for a webhook that has `disabled_by_failures`: also sends the events that it missed.',
+})
 
 export const stateFields: ViewFields<WebhookWithoutSecret, Call> = {
   description: [stringOrNull, ({ description }) => description],
@@ -53,9 +66,14 @@ export const stateFields: ViewFields<WebhookWithoutSecret, Call> = {
     }),
     stoppedReasonOf,
   ],
+  disabled_by_failures: [
+    Type.Boolean({ description: 'true: enabling it with `resend_missed` sends what it missed.' }),
+    isDisabledByFailures,
+  ],
+  has_authorization: [Type.Boolean(), ({ hasAuthorization }) => hasAuthorization],
 }
 
-function stoppedReasonOf(webhook: WebhookWithoutSecret, { app, view }: Call): Loss | null {
+export function stoppedReasonOf(webhook: WebhookWithoutSecret, { app, view }: Call): Loss | null {
   const { auth, servesOwnerlessWebhooks: servesOwnerless } = app.options
   const now = { timeMs: app.nowMs(), isOpen: auth === 'open', servesOwnerless }
   return lossOfWebhook(view.reads.identities(), webhook, now)

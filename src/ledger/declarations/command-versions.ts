@@ -221,3 +221,6 @@ export const SIZE_LIMIT_VERSION = 20
 
 /** From this version, a move also warns if it chooses an address to which only the host's own settings refer. */
 export const OWN_REFERENCE_VERSION = 20
+
+/** From this version, a webhook can have an Authorization header and Slack's format, get alerts, and resend events. */
+export const WEBHOOK_OPTIONS_VERSION = 20

@@ -117,6 +117,9 @@ export const deliveryEventCodes = new NameCodes('event of webhooks', [
   'change',
 ])
 
+/** The form of the requests that a webhook sends. */
+export const webhookFormats = new NameCodes('format of a webhook', ['json', 'slack'])
+
 export const tagOperations = new NameCodes('operation on tags', ['add', 'remove', 'replace'])
 
 export const regionStatuses = new NameCodes('status of a region', ['Active', 'Reserved'])

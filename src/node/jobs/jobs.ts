@@ -21,7 +21,7 @@ import {
   webhookAccess,
   webhookJobDefaults,
 } from '../../effects/index.js'
-import { watchEvent } from '../../http/index.js'
+import { alertEvent, watchEvent } from '../../http/index.js'
 import {
   type ClusterTime,
   mayActFor,
@@ -308,7 +308,8 @@ function startWebhookJob(
         return store.reads
       },
       openSecret: sealed => identity.sealer.open(sealed, WEBHOOK_SECRET_PURPOSE),
-      watchEvent,
+      watchEvent: change =>
+        watchEvent(change) ?? alertEvent(change, id => store.reads.vrf(id)?.name ?? null),
       ...webhookAccess(() => store.reads, {
         ...webhookPolicy(config),
         timeMs: () => driver.entryTimeMs(),

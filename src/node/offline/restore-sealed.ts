@@ -23,7 +23,10 @@ export type RestoreSecrets = {
   readonly old: readonly OldSecret[]
 }
 
-export type SealedCounts = { readonly [Kind in SealedKind]: number }
+/** All the secrets of webhooks are counted together. */
+export type SealedCounts = {
+  readonly [Kind in Exclude<SealedKind, 'webhookUrl' | 'webhookHeader'>]: number
+}
 
 export type SealedReport = {
   /** null without old secrets. */
@@ -37,6 +40,8 @@ export type SealedReport = {
 
 const purposes: { readonly [Kind in SealedKind]: string } = {
   webhook: WEBHOOK_SECRET_PURPOSE,
+  webhookUrl: WEBHOOK_SECRET_PURPOSE,
+  webhookHeader: WEBHOOK_SECRET_PURPOSE,
   tsig: TSIG_SECRET_PURPOSE,
   updateKey: TSIG_SECRET_PURPOSE,
   smtp: SMTP_PASSWORD_PURPOSE,
@@ -114,7 +119,7 @@ export function unopenedBy(
 function countsOf(values: readonly SealedValue[]): SealedCounts {
   const count = (kind: SealedKind) => values.filter(value => value.kind === kind).length
   return {
-    webhook: count('webhook'),
+    webhook: count('webhook') + count('webhookUrl') + count('webhookHeader'),
     tsig: count('tsig'),
     updateKey: count('updateKey'),
     smtp: count('smtp'),

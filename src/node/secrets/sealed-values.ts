@@ -5,7 +5,13 @@ import {
   TSIG_SECRET_PURPOSE,
   WEBHOOK_SECRET_PURPOSE,
 } from '../../auth/index.js'
-import type { Command, SigningKey, Zone } from '../../ledger/index.js'
+import {
+  type Command,
+  credentialFields,
+  credentialId,
+  type SigningKey,
+  type Zone,
+} from '../../ledger/index.js'
 import type { Reads } from '../../store/index.js'
 
 /** `what` and `id` name it as `secret.seal` does. */
@@ -18,7 +24,17 @@ export function sealedKeyOf({ id, secret }: SigningKey): SealedValue {
   return { what: 'signing-key', id, text: secret, purpose: signingKeyPurpose(id) }
 }
 
-/** All but the keys for logins. Some may be plain text, from an early release. */
+/** The secret URLs and Authorization headers of the webhooks that were changed after this revision. */
+export function* sealedCredentials(reads: Reads, afterRevision = 0): Generator<SealedValue> {
+  const purpose = WEBHOOK_SECRET_PURPOSE
+  for (const webhook of reads.webhooks.withCredentials(afterRevision))
+    for (const field of credentialFields) {
+      const text = webhook[field]
+      if (text !== null) yield { what: 'webhook', id: credentialId(webhook, field), text, purpose }
+    }
+}
+
+/** All but the keys for logins and the credentials of webhooks. Some may be plain text, from an early release. */
 export function* sealedSettings(
   reads: Reads,
   afterWebhookId = 0,
@@ -48,5 +64,6 @@ export function* sealedSettings(
 
 /** Those that must stay readable. A retired key for logins is not among them. */
 export function neededValues(reads: Reads): SealedValue[] {
-  return [...reads.identities().signingKeys().slice(-1).map(sealedKeyOf), ...sealedSettings(reads)]
+  const currentKey = reads.identities().signingKeys().slice(-1).map(sealedKeyOf)
+  return [...currentKey, ...sealedSettings(reads), ...sealedCredentials(reads)]
 }

@@ -3,7 +3,12 @@
 import type { Sealer } from '../../auth/index.js'
 import { ChangedZones, type Command, type Zone, type ZoneView } from '../../ledger/index.js'
 import type { Reads } from '../../store/index.js'
-import { type SealedValue, sealedKeyOf, sealedSettings } from './sealed-values.js'
+import {
+  type SealedValue,
+  sealedCredentials,
+  sealedKeyOf,
+  sealedSettings,
+} from './sealed-values.js'
 
 /** The first command version that supports `secret.seal`. */
 const SEALING_VERSION = 7
@@ -14,6 +19,8 @@ export class SecretsToSeal {
   readonly #sealer: Sealer
   /** Webhooks up to this id need no further check, since a webhook's secret never changes. */
   #doneWebhookId = 0
+  /** The credentials of a webhook can be replaced, so they are checked again if it changes after this revision. */
+  #doneRevision = 0
   /** Under which that was found. */
   #conditions = ''
   readonly #uncheckedZoneIds = new Set<number>()
@@ -36,6 +43,7 @@ export class SecretsToSeal {
     const conditions = `${this.#sealer.generation} ${isAgreed}`
     if (conditions !== this.#conditions) {
       this.#doneWebhookId = 0
+      this.#doneRevision = 0
       this.#changedZones.reset()
       this.#lastResealed = null
     }
@@ -51,6 +59,11 @@ export class SecretsToSeal {
       if (command !== null) return command
       if (value.what === 'webhook') this.#doneWebhookId = Number(value.id)
     }
+    for (const value of sealedCredentials(reads, this.#doneRevision)) {
+      const command = this.#commandFor(value, isAgreed)
+      if (command !== null) return command
+    }
+    this.#doneRevision = reads.chainHead().revision
     return null
   }
 

@@ -8,6 +8,7 @@ import {
   reservationStatuses,
   resourceTypes,
   tagOperations,
+  webhookFormats,
 } from '../../ledger/index.js'
 import { type ColumnRule, invalidJsonSql } from './column-rule.js'
 
@@ -86,6 +87,12 @@ const webhookAndJobColumns: readonly ColumnRule[] = [
     noun: 'Webhook',
     violation: invalidJsonSql('events', 'array'),
     message: 'has events that are not a list',
+  },
+  {
+    table: 'webhooks',
+    noun: 'Webhook',
+    violation: isUnknown('format', webhookFormats),
+    message: 'has an unknown format',
   },
   {
     table: 'delivery_attempts',

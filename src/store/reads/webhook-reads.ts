@@ -18,6 +18,7 @@ export class SqliteWebhookReads implements WebhookReads {
   readonly #identities: () => IdentityView
   readonly #webhook: PreparedSelect<[number], Webhook>
   readonly #secretsAfter: Statement<[number], Pick<Webhook, 'id' | 'secret'>>
+  readonly #withCredentials: PreparedSelect<[number], Webhook>
   readonly #webhooksOfUser: PreparedSelect<[number], Webhook>
   readonly #all: PreparedSelect<[], Webhook>
   readonly #active: PreparedSelect<[], Webhook>
@@ -38,6 +39,9 @@ export class SqliteWebhookReads implements WebhookReads {
     this.#identities = identities
     this.#webhook = webhooks.select('WHERE id = ?')
     this.#secretsAfter = db.prepare('SELECT id, secret FROM webhooks WHERE id > ? ORDER BY id')
+    this.#withCredentials = webhooks.select(
+      'WHERE id > 0 AND revision > ? AND coalesce(secret_url, authorization) IS NOT NULL ORDER BY id',
+    )
     this.#webhooksOfUser = webhooks.select(
       'INDEXED BY webhooks_by_user WHERE user_id = ? ORDER BY id DESC',
     )
@@ -63,6 +67,10 @@ export class SqliteWebhookReads implements WebhookReads {
 
   secretsAfter(id: number): readonly Pick<Webhook, 'id' | 'secret'>[] {
     return this.#secretsAfter.all(id)
+  }
+
+  withCredentials(afterRevision: number): readonly Webhook[] {
+    return this.#withCredentials.all(afterRevision)
   }
 
   webhooksOf(userId: number): readonly Webhook[] {

@@ -9,6 +9,8 @@ export interface WebhookReads {
   webhook(id: number): Webhook | null
   /** The secrets, as stored, of all webhooks after this id, in id order. */
   secretsAfter(id: number): readonly Pick<Webhook, 'id' | 'secret'>[]
+  /** Those that have a secret URL or an Authorization header, and were changed after this revision. */
+  withCredentials(afterRevision: number): readonly Webhook[]
   /** Newest first. */
   webhooksOf(userId: number): readonly Webhook[]
   /** In id order. */

@@ -9,6 +9,8 @@ const CACHE_BYTES = 1 << 20
 /** Without the signing keys, which a restore drops. */
 const places = {
   webhook: { table: 'webhooks', column: 'secret' },
+  webhookUrl: { table: 'webhooks', column: 'secret_url' },
+  webhookHeader: { table: 'webhooks', column: 'authorization' },
   tsig: { table: 'zones', column: 'tsig_secret' },
   updateKey: { table: 'zone_keys', column: 'secret' },
   smtp: { table: 'settings', column: 'smtp_password' },
@@ -35,10 +37,11 @@ export function inspectSealedValues(databasePath: string): readonly SealedValue[
 
 function readAndClose(db: Database): readonly SealedValue[] {
   try {
-    const tables = db.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").pluck().all()
+    const findColumn = db.prepare('SELECT 1 FROM pragma_table_info(?) WHERE name = ?')
     return (Object.keys(places) as SealedKind[]).flatMap(kind => {
       const { table, column } = places[kind]
-      if (!tables.includes(table)) return []
+      // An older schema lacks some of the places.
+      if (findColumn.get(table, column) === undefined) return []
       const query = `SELECT id, ${column} AS text FROM ${table} WHERE ${column} IS NOT NULL`
       const rows = db.prepare<[], Omit<SealedValue, 'kind'>>(query).all()
       return rows.filter(({ text }) => isSealed(text)).map(row => ({ kind, ...row }))

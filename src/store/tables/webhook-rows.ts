@@ -20,6 +20,7 @@ export class SqliteWebhookRows implements WebhookRows {
   readonly #countOfAll: () => number
   readonly #putPending: Statement<unknown[]>
   readonly #pending: PreparedSelect<[number, number], PendingDelivery>
+  readonly #firstPending: PreparedSelect<[number], PendingDelivery>
   readonly pendingCount: (webhookId: number) => number
   readonly #deletePending: Statement<[number, number]>
   readonly #deleteAllPending: Statement<[number]>
@@ -46,6 +47,7 @@ export class SqliteWebhookRows implements WebhookRows {
       `REPLACE INTO pending_deliveries (${linkTables.pendingDeliveries.columns}) VALUES (?, ?, ?, ?)`,
     )
     this.#pending = pending.select('WHERE webhook_id = ? AND position = ?')
+    this.#firstPending = pending.select('WHERE webhook_id = ? ORDER BY position LIMIT 1')
     this.pendingCount = pending.prepareCount('WHERE webhook_id = ?')
     this.#deletePending = db.prepare(
       'DELETE FROM pending_deliveries WHERE webhook_id = ? AND position = ?',
@@ -105,6 +107,10 @@ export class SqliteWebhookRows implements WebhookRows {
 
   pendingDelivery(webhookId: number, position: HistoryPosition): PendingDelivery | null {
     return this.#pending.get(webhookId, packChangePosition(position))
+  }
+
+  firstPendingPosition(webhookId: number): HistoryPosition | null {
+    return this.#firstPending.get(webhookId)?.position ?? null
   }
 
   savePendingDelivery(pending: PendingDelivery): void {

@@ -1,5 +1,6 @@
 // The form fields of both kinds of webhook, and the request bodies that they make.
 import type { ReactNode } from 'react'
+import { useHasPermission } from '../api/session'
 import { CheckboxField, Field, type FieldReader, SelectField } from '../parts/Form'
 import { useData } from '../parts/useData'
 import { splitList } from '../ui/Form'
@@ -27,6 +28,7 @@ const actionKinds = {
   'vrf.*': 'vrfs',
   'zone.*': 'dnsZones',
   'record.*': 'dnsRecords',
+  'alert.*': 'hookAlerts',
 } as const
 
 type Props = { readonly kind: WebhookKind; readonly webhook?: Webhook }
@@ -43,10 +45,24 @@ export function WebhookFields({ kind, webhook }: Props): ReactNode {
         required
         classNames={{ input: 'mono' }}
       />
+      {kind === 'changes' && (
+        <CheckboxField name="slack" label={t('hookSlack')} isOn={webhook?.format === 'slack'} />
+      )}
       {kind === 'changes' ? (
         <ChangeFilters webhook={webhook} />
       ) : (
         <RegionEvents chosen={webhook?.events ?? ['host.allocated', 'host.released']} />
+      )}
+      <Field
+        name="authorization"
+        type="password"
+        autoComplete="new-password"
+        label={t('hookAuthorization')}
+        description={webhook?.has_authorization && t('hookAuthorizationKept')}
+        placeholder="Bearer …"
+      />
+      {webhook?.has_authorization && (
+        <CheckboxField name="no_authorization" label={t('hookRemoveAuthorization')} />
       )}
       <Field
         name="description"
@@ -57,25 +73,40 @@ export function WebhookFields({ kind, webhook }: Props): ReactNode {
   )
 }
 
+/** @param webhook the one that is edited; absent for a new one */
 export function settingsOf(
   kind: WebhookKind,
   readField: FieldReader,
   form: HTMLFormElement,
+  webhook?: Webhook,
 ): Settings {
-  const events = new FormData(form).getAll('events').map(String)
-  const description = readField('description') || null
-  if (kind === 'regions') return { webhook_url: readField('webhook_url'), events, description }
+  const data = new FormData(form)
+  const events = data.getAll('events').map(String)
+  const authorization =
+    readField('authorization') || (data.has('no_authorization') ? null : undefined)
+  const common = {
+    description: readField('description') || null,
+    ...(authorization !== undefined && { authorization }),
+  }
+  if (kind === 'regions') return { webhook_url: readField('webhook_url'), events, ...common }
+  // Unless the user has chosen a format, the server recognizes the URLs of Slack.
+  const format = data.has('slack') ? 'slack' : 'json'
   return {
     url: readField('url'),
+    ...(format !== (webhook?.format ?? 'json') && { format }),
     actions: [...new Set([...events, ...splitList(readField('actions'))])],
     vrf: readField('vrf') || null,
     cidr: readField('cidr') || null,
-    description,
+    ...common,
   }
 }
 
 function ChangeFilters({ webhook }: { readonly webhook: Webhook | undefined }): ReactNode {
   const { events = [], vrf = null, cidr = null } = webhook ?? {}
+  const offersAlerts = useHasPermission('admin') || events.includes('alert.*')
+  const kinds = Object.entries(actionKinds).filter(
+    ([action]) => action !== 'alert.*' || offersAlerts,
+  )
   const vrfs = useData(['networks', 'vrfs'], { path: '/api/v1/vrfs' }) ?? []
   // Its own VRF is an option even while the list loads, so that saving never widens the filter.
   const names = new Set([...(vrf === null ? [] : [vrf]), ...vrfs.map(({ name }) => name)])
@@ -84,7 +115,7 @@ function ChangeFilters({ webhook }: { readonly webhook: Webhook | undefined }): 
       <fieldset className="ticks">
         <legend>{t('events')}</legend>
         <p className="quiet">{t('hookNoneIsAll')}</p>
-        {Object.entries(actionKinds).map(([action, label]) => (
+        {kinds.map(([action, label]) => (
           <CheckboxField
             key={action}
             name="events"

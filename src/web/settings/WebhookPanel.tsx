@@ -25,9 +25,17 @@ type Props = { readonly hook: Webhook; readonly onClose: () => void }
 export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
   const mayChange = useMay('manage')
   const { kind, url, is_active: isActive } = webhook
-  const formKey = [url, webhook.events, webhook.vrf, webhook.cidr, webhook.description]
+  const formKey = [
+    url,
+    webhook.events,
+    webhook.vrf,
+    webhook.cidr,
+    webhook.description,
+    webhook.format,
+    webhook.has_authorization,
+  ]
   const save = (readField: FieldReader, form: HTMLFormElement): Promise<void> =>
-    changeWebhook(webhook, settingsOf(kind, readField, form))
+    changeWebhook(webhook, settingsOf(kind, readField, form, webhook))
   const sendTest = async (): Promise<void> => {
     const result = await call({
       method: 'POST',
@@ -49,6 +57,13 @@ export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
             <ActionButton work={() => changeWebhook(webhook, { is_active: !isActive })}>
               {t(isActive ? 'disable' : 'enable')}
             </ActionButton>
+            {webhook.disabled_by_failures && (
+              <ActionButton
+                work={() => changeWebhook(webhook, { is_active: true, resend_missed: true })}
+              >
+                {t('hookResend')}
+              </ActionButton>
+            )}
           </div>
           <Form key={JSON.stringify(formKey)} button={t('save')} send={save}>
             <WebhookFields kind={kind} webhook={webhook} />
@@ -88,7 +103,7 @@ function Deliveries({ webhook }: { readonly webhook: Webhook }): ReactNode {
       {deliveries?.length === 0 && <p className="quiet">{t('noDeliveries')}</p>}
       <ul>
         {deliveries?.map(delivery => (
-          <li key={`${delivery.delivery_id} ${delivery.attempt_number}`}>
+          <li key={`${delivery.delivery_id} ${delivery.attempt_number} ${delivery.delivered_at}`}>
             {'event_type' in delivery && <span className="mono">{delivery.event_type}</span>}
             <time
               className="quiet"

@@ -113,16 +113,18 @@ const columns = (): Column<Webhook>[] => [
   },
   {
     title: t('webhookState'),
-    cell: ({ is_active: isActive, failure_count: failures, stopped_reason: reason }) =>
-      isActive ? (
-        failures > 0 && <span className="soon-word">{t('nFailed', { n: failures })}</span>
+    cell: webhook =>
+      webhook.is_active ? (
+        webhook.failure_count > 0 && (
+          <span className="soon-word">{t('nFailed', { n: webhook.failure_count })}</span>
+        )
       ) : (
-        <span className="wrong-word">{t(stoppedText(reason))}</span>
+        <span className="wrong-word">{t(stoppedText(webhook))}</span>
       ),
   },
 ]
 
-function stoppedText(reason: string | null) {
-  if (reason === null) return 'switchedOff'
+function stoppedText({ stopped_reason: reason, disabled_by_failures: hasFailed }: Webhook) {
+  if (reason === null) return hasFailed ? 'stoppedByFailures' : 'switchedOff'
   return reason === 'token-revoked' ? 'stoppedByToken' : 'stoppedByAccess'
 }

@@ -57,15 +57,18 @@ const ofRegions = (settings: Api.Webhook): Webhook => ({
   url: settings.webhook_url,
   vrf: null,
   cidr: null,
+  format: 'json',
   settings,
 })
 
-/** Saves the fields that differ, and shows a notice that offers to undo them. */
+/** Saves the fields that differ, and shows a notice that offers to undo them if that is possible. */
 export async function changeWebhook(webhook: Webhook, wanted: Settings): Promise<void> {
   const { settings, url } = webhook
   const names = (Object.keys(wanted) as (keyof Settings)[]).filter(
     name => JSON.stringify(wanted[name]) !== JSON.stringify(settings[name]),
   )
+  // The server needs the URL again for another format.
+  if (names.includes('format')) names.push('url')
   const patch = async (values: Settings): Promise<void> => {
     if (names.length === 0) return
     const body = Object.fromEntries(names.map(n => [n, values[n]]))
@@ -73,7 +76,16 @@ export async function changeWebhook(webhook: Webhook, wanted: Settings): Promise
     await refreshWebhooks()
   }
   await patch(wanted)
-  showNotice(t('itemSaved', { name: url }), () => patch(settings))
+  const undo = canUndo(webhook, names) ? () => patch(settings) : undefined
+  showNotice(t('itemSaved', { name: url }), undo)
+}
+
+/** The console never learns a webhook's secrets, so it cannot restore them. Nor can it take back resent events. */
+function canUndo(webhook: Webhook, names: readonly (keyof Settings)[]): boolean {
+  const hasSecrets = webhook.has_authorization || webhook.format === 'slack'
+  const changesUrl = names.includes('url') || names.includes('webhook_url')
+  const finalFields: readonly string[] = ['authorization', 'format', 'resend_missed']
+  return !(changesUrl && hasSecrets) && !names.some(name => finalFields.includes(name))
 }
 
 export const webhookDeletionOf = (

@@ -1,10 +1,11 @@
 // An in-memory store of webhooks, their pending deliveries and their delivery attempts.
-import type {
-  DeliveryAttempt,
-  HistoryPosition,
-  PendingDelivery,
-  Webhook,
-  WebhookRows,
+import {
+  comparePositions,
+  type DeliveryAttempt,
+  type HistoryPosition,
+  type PendingDelivery,
+  type Webhook,
+  type WebhookRows,
 } from '../../../src/ledger/index.js'
 
 export class MemoryWebhookRows implements WebhookRows {
@@ -35,6 +36,14 @@ export class MemoryWebhookRows implements WebhookRows {
 
   pendingDelivery(webhookId: number, position: HistoryPosition): PendingDelivery | null {
     return this.#pending.get(keyOf(webhookId, position)) ?? null
+  }
+
+  firstPendingPosition(webhookId: number): HistoryPosition | null {
+    return (
+      this.pendingOf(webhookId)
+        .map(({ position }) => position)
+        .sort(comparePositions)[0] ?? null
+    )
   }
 
   pendingCount(webhookId: number): number {

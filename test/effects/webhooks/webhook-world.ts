@@ -10,8 +10,10 @@ import {
 import type { WebhookAnswer, WebhookPost } from '../../../src/effects/webhooks/webhook-transport.js'
 import type { CommandContext } from '../../../src/ledger/core/command-context.js'
 import { recordDeliveries } from '../../../src/ledger/features/webhooks/deliveries.js'
+import { updateWebhook } from '../../../src/ledger/features/webhooks/webhooks.js'
 import type { Change, Command, Outcome, Webhook } from '../../../src/ledger/index.js'
-import { comparePositions } from '../../../src/ledger/index.js'
+import { COMMAND_VERSION, comparePositions } from '../../../src/ledger/index.js'
+import { noCredentials, noWebhookOptions } from '../../support/ledger-rows-webhooks.js'
 import { SIM_EPOCH_MS, SimClock } from '../../support/sim-clock.js'
 import { MemoryWebhookRows } from './memory-webhook-rows.js'
 
@@ -115,7 +117,9 @@ export class WebhookWorld {
                 .map(webhook => ({ webhook, isMuted: this.inactiveUserIds.has(webhook.userId) })),
             pendingDeliveries: id => rows.pendingOf(id),
             changeAt: at => this.changes.find(change => comparePositions(change, at) === 0) ?? null,
-            attemptPage: id => ({ rows: rows.attemptsOf(id).reverse() }),
+            attemptPage: (id, { limit }) => ({
+              rows: rows.attemptsOf(id).reverse().slice(0, limit),
+            }),
             attemptCountSince: (id, sinceMs) => {
               this.quotaChecks += 1
               return rows.attemptsOf(id).filter(({ attemptedMs }) => attemptedMs >= sinceMs).length
@@ -179,7 +183,7 @@ export class WebhookWorld {
       ...{ id, userId: 7, url: `http://receiver/${id}`, secret: 'whsec_x', description: null },
       ...{ events: ['host.allocated'], isActive: true, failures: 0, lastDeliveryMs: null, seen },
       ...{ createdMs: 0, updatedMs: 0, revision: this.revision, filter: null },
-      ...{ narrowing: null, apiTokenId: null },
+      ...{ narrowing: null, apiTokenId: null, ...noWebhookOptions, ...noCredentials },
       ...overrides,
     })
     this.wake()
@@ -218,13 +222,15 @@ export class WebhookWorld {
 
   apply(command: Command): Outcome {
     const revision = this.addEntry()
-    if (command.type !== 'deliveries.record') throw new Error(command.type)
     const context = {
       rows: { webhooks: this.rows, nextId: () => ++this.#lastId },
-      ...{ revision, timeMs: this.timeMs, record: () => {} },
-    }
-    const decision = recordDeliveries(context as unknown as CommandContext, command)
-    return decision as unknown as Outcome
+      ...{ revision, timeMs: this.timeMs, record: () => {}, version: COMMAND_VERSION },
+      // Edits are made by the webhooks' owner.
+      ...{ origin: { userId: 7 }, apiTokenId: null, callerTokenId: null, rights: {} },
+    } as unknown as CommandContext
+    if (command.type === 'webhook.update') return updateWebhook(context, command) as Outcome
+    if (command.type !== 'deliveries.record') throw new Error(command.type)
+    return recordDeliveries(context, command) as Outcome
   }
 
   async #submit(command: Command): Promise<Outcome> {

@@ -135,13 +135,16 @@ export const officeGenerators = {
     ...webhookFields(draw),
     secret: secret(draw),
     ...(draw.chance(0.4) ? { events: [], filter: webhookFilter(draw) } : {}),
+    ...webhookCredentials(draw),
   }),
   'webhook.update': draw => ({
     id: webhookId(draw),
     set: {
       ...draw.some({ ...webhookFields(draw), isActive: draw.chance(0.5) }),
       ...draw.some({ filter: draw.some(webhookFilter(draw)) }, 0.2),
+      ...webhookCredentials(draw),
     },
+    ...draw.some({ resendMissed: true }, 0.1),
   }),
   'webhook.delete': draw => ({ id: webhookId(draw) }),
   'deliveries.record': draw => {
@@ -209,9 +212,16 @@ function webhookFields(draw: Draw) {
   return { url, events: [draw.oneOf(...webhookEvents)], description: draw.text() }
 }
 
+function webhookCredentials(draw: Draw) {
+  const slack = { format: 'slack', secretUrl: secret(draw) } as const
+  return { ...(draw.chance(0.1) ? slack : {}), ...draw.some({ authorization: secret(draw) }, 0.1) }
+}
+
 function webhookFilter(draw: Draw) {
   return {
-    actions: draw.list(0, 2, () => draw.rarely('', draw.oneOf('allocation.*', 'network.created'))),
+    actions: draw.list(0, 2, () =>
+      draw.rarely('', draw.oneOf('allocation.*', 'network.created', 'alert.*')),
+    ),
     vrfId: draw.oneOf(null, draw.id(draw.reads.vrfs())),
     cidr: draw.oneOf(null, draw.cidr()),
   }

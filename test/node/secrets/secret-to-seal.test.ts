@@ -1,10 +1,19 @@
 // Finding the secrets that an older version stored in plaintext, so that they can be sealed (encrypted) one by one.
 // Webhooks whose secret has been sealed are not scanned again.
 
-import { Sealer, systemRandom, TSIG_SECRET_PURPOSE } from '../../../src/auth/index.js'
+import {
+  Sealer,
+  systemRandom,
+  TSIG_SECRET_PURPOSE,
+  WEBHOOK_SECRET_PURPOSE,
+} from '../../../src/auth/index.js'
+import type { Command } from '../../../src/ledger/index.js'
 import { SecretsToSeal } from '../../../src/node/secrets/secret-to-seal.js'
 import { StoreGateway } from '../../support/store-gateway.js'
 import { t } from '../../support/tap.js'
+
+const SECRET = 'a secret of the cluster, long enough'
+const OLD_SECRET = 'the secret that this node had before'
 
 t.test('each secret is sealed once, including those of webhooks added later', async t => {
   const gateway = await StoreGateway.openFor(t)
@@ -19,14 +28,14 @@ t.test('each secret is sealed once, including those of webhooks added later', as
     tokenId: 'j',
     epoch: 1,
   } as const
+  const applyAsRoot = (command: Command) => {
+    const context = { origin: { actor: 'root', clientAddress: null, userAgent: null }, principal }
+    const outcome = gateway.apply(command, { ...context, idempotency: null, timeoutMs: 0 })
+    if (!outcome.ok) throw new Error(JSON.stringify(outcome.refusal))
+  }
   const createWebhook = (secret: string) => {
     const facts = { url: 'https://hooks.example.com', events: ['host.allocated'] } as const
-    const context = { origin: { actor: 'root', clientAddress: null, userAgent: null }, principal }
-    const outcome = gateway.apply(
-      { type: 'webhook.create', secret, description: null, ...facts },
-      { ...context, idempotency: null, timeoutMs: 0 },
-    )
-    if (!outcome.ok) throw new Error(JSON.stringify(outcome.refusal))
+    applyAsRoot({ type: 'webhook.create', secret, description: null, ...facts })
   }
   // The cluster's first key for signing access tokens.
   const key = { id: 'k', secret: 'clear', keepMs: 1, onlyFirst: true }
@@ -41,7 +50,7 @@ t.test('each secret is sealed once, including those of webhooks added later', as
     return secretsAfter(id)
   }
 
-  const toSeal = new SecretsToSeal(new Sealer('a secret of the cluster, long enough', systemRandom))
+  const toSeal = new SecretsToSeal(new Sealer(SECRET, systemRandom, [OLD_SECRET]))
   const sealAll = () => {
     const done: string[] = []
     for (let next = toSeal.next(reads); next !== null; next = toSeal.next(reads)) {
@@ -55,6 +64,22 @@ t.test('each secret is sealed once, including those of webhooks added later', as
   t.equal(scannedAfterIds.at(-1), 2)
   createWebhook('third')
   t.strictSame(sealAll(), ['webhook 3'])
+  // A credential can be replaced after its webhook was checked, by a node that still uses the old secret.
+  for (const header of ['Bearer one', 'Bearer two']) {
+    const authorization = new Sealer(OLD_SECRET, systemRandom).seal(header, WEBHOOK_SECRET_PURPOSE)
+    applyAsRoot({ type: 'webhook.update', id: 1, set: { authorization } })
+    const outdated = toSeal.next(reads)
+    t.match(sealAll(), [/^webhook 1 \d+ authorization$/])
+    const sealed = reads.webhooks.webhook(1)?.authorization ?? ''
+    t.equal(new Sealer(SECRET, systemRandom).open(sealed, WEBHOOK_SECRET_PURPOSE), header)
+    applyAsRoot({
+      type: 'webhook.update',
+      id: 1,
+      set: { authorization: sealed, description: header },
+    })
+    gateway.apply(outdated as Command)
+    t.equal(reads.webhooks.webhook(1)?.authorization, sealed, 'a late command undoes no edit')
+  }
   const set = { tsigKey: 'transfer', tsigSecret: 'clear' }
   gateway.apply({ type: 'zone.create', name: 'corp.example', set })
   t.match(sealAll(), [/^tsig 1 /])
@@ -64,7 +89,7 @@ t.test('each secret is sealed once, including those of webhooks added later', as
 
 t.test('the secrets of many zones are checked over several calls, and only once', async t => {
   const gateway = await StoreGateway.openFor(t)
-  const sealer = new Sealer('a secret of the cluster, long enough', systemRandom)
+  const sealer = new Sealer(SECRET, systemRandom)
   const sealed = sealer.seal('secret', TSIG_SECRET_PURPOSE)
   for (let n = 1; n <= 501; n++) {
     const set = { tsigKey: 'transfer', tsigSecret: n === 501 ? 'clear' : sealed }

@@ -1,6 +1,11 @@
 // Golden log commands for webhooks and their delivery reports, and for bulk tagging, both immediate and as a background
 // job (command version 6). The golden log is a fixed log that tests replay and compare with stored results.
-import type { Command, ReportedAttempt } from '../../../src/ledger/index.js'
+import {
+  type Command,
+  type ReportedAttempt,
+  SEALED_PREFIX,
+  WEBHOOK_FAILURES_MAX,
+} from '../../../src/ledger/index.js'
 import { hosts, region } from '../../ledger/regions-world.js'
 import type { Caller, GoldenScript } from '../golden-script.js'
 import type { ScriptUsers } from './identities.js'
@@ -105,6 +110,43 @@ function failUntilDisabled(script: GoldenScript, asManager: Caller): void {
   script.run(deliveryReport(from + 10, [failed(from + 10, 1)]))
   script.run({ type: 'webhook.update', id: 1, set: { isActive: true } }, asManager)
   script.run(deliveryReport(script.entries.length, []))
+}
+
+/** Slack's format, an Authorization header, alerts, and the resending of missed events (command version 20). */
+export function webhookOptions(script: GoldenScript, { admin }: ScriptUsers): void {
+  const asAdmin = script.signedIn(admin, 'admin')
+  const sealed = (text: string) => `${SEALED_PREFIX}nonce.${text}`
+  const filter = { actions: ['alert.*'], vrfId: null, cidr: null }
+  const slack = {
+    events: [],
+    filter,
+    url: 'https://chat.example.net/***',
+    format: 'slack',
+  } as const
+  script.expectRefusal('invalid', webhook(slack), asAdmin)
+  script.expectRefusal('invalid', webhook({ ...slack, secretUrl: 'in plain text' }), asAdmin)
+  const credentials = { secretUrl: sealed('url'), authorization: sealed('header') }
+  const id = script.runAndGetId(webhook({ ...slack, ...credentials }), asAdmin)
+  const sealId = `${id} ${script.entries.length} authorization`
+  script.run({ type: 'secret.seal', what: 'webhook', id: sealId, sealed: sealed('again') })
+  const resend = {
+    type: 'webhook.update',
+    id,
+    set: { isActive: true },
+    resendMissed: true,
+  } as const
+  script.expectRefusal('invalid', resend, asAdmin)
+  for (let count = 0; count < WEBHOOK_FAILURES_MAX; count++) {
+    const revision = script.entries.length
+    for (const attempt of [1, 2, 3])
+      script.run(deliveryReport(revision, [failed(revision, attempt)], id))
+  }
+  script.run(resend, asAdmin)
+  // A report from before the resend is skipped.
+  script.run(deliveryReport(script.entries.length, [], id))
+  script.expectRefusal('invalid', { type: 'webhook.update', id, set: { format: 'json' } }, asAdmin)
+  const set = { url: 'https://other.example.net', format: 'json' } as const
+  script.run({ type: 'webhook.update', id, set }, asAdmin)
 }
 
 export function tagging(script: GoldenScript, { admin, manager }: ScriptUsers): void {

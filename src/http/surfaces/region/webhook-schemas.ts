@@ -4,6 +4,7 @@ import {
   type DeliveryAttempt,
   EVENTS_PER_WEBHOOK_MAX,
   type WebhookEvent,
+  type WebhookWithoutSecret,
   webhookEvents,
 } from '../../../ledger/index.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
@@ -12,11 +13,12 @@ import type { Call } from '../../call.js'
 import { uuidOf } from '../../request/uuids.js'
 import {
   attemptFields,
+  authorization,
   deliveryIdField,
+  resendMissed,
   secretKey,
   stateFields,
   url,
-  type WebhookWithoutSecret,
   webhookDescription,
 } from '../../resources/webhooks.js'
 import { optionalPaginationField } from './admin-lists.js'
@@ -29,7 +31,12 @@ const events = Type.Array(event, {
   uniqueItems: true,
 })
 export const NewWebhook = Type.Object(
-  { webhook_url: url, events, description: Type.Optional(webhookDescription) },
+  {
+    webhook_url: url,
+    events,
+    description: Type.Optional(webhookDescription),
+    authorization: Type.Optional(authorization),
+  },
   { title: 'NewWebhook', ...noExtraFields },
 )
 
@@ -39,6 +46,8 @@ export const WebhookChange = Type.Object(
     events: Type.Optional(events),
     description: Type.Optional(webhookDescription),
     is_active: Type.Optional(Type.Boolean()),
+    authorization: Type.Optional(authorization),
+    resend_missed: Type.Optional(resendMissed),
   },
   { title: 'WebhookChange', minProperties: 1, ...noExtraFields },
 )

@@ -8,7 +8,13 @@ import { noStoreHeaders } from '../../answer/send.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { submit } from '../../commands/submit.js'
-import { newSealedSecret, requireUrl, secretOf } from '../../commands/webhook-commands.js'
+import {
+  newSealedSecret,
+  requireUrl,
+  resendOf,
+  sealedAuthorization,
+  secretOf,
+} from '../../commands/webhook-commands.js'
 import { notFound } from '../../request/uuids.js'
 import { WebhookTestResult } from '../../resources/webhooks.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -47,6 +53,9 @@ const createWebhook = defineRoute({
         secret: newSealedSecret(call),
         events: body.events,
         description: body.description ?? null,
+        ...omitUndefined({
+          authorization: sealedAuthorization(call, body.authorization ?? undefined),
+        }),
       },
       body,
     )
@@ -90,7 +99,7 @@ const updateWebhook = defineRoute({
   tag,
   summary: 'Change or re-enable a webhook',
   description:
-    "Your own; admins can change anyone's. Omitted fields are unchanged. Once re-enabled, it gets only new events.",
+    "Your own; admins can change anyone's. Omitted fields are unchanged. Once re-enabled, it gets only new events, unless `resend_missed` is set.",
   permission: 'update',
   exampleId: uuid => uuid('webhook', 2),
   body: schemas.WebhookChange,
@@ -112,8 +121,11 @@ const updateWebhook = defineRoute({
       events: body.events,
       description: body.description,
       isActive: body.is_active,
+      authorization: sealedAuthorization(call, body.authorization),
     })
-    const { result, headers } = await submit(call, { type: 'webhook.update', id, set }, body)
+    const resend = resendOf(call, id, body.resend_missed)
+    const command = { type: 'webhook.update', id, set, ...resend } as const
+    const { result, headers } = await submit(call, command, body)
     const { webhook } = expectResult(result, 'webhook')
     return { status: 200, body: schemas.Webhook.toJson(webhook, call), headers }
   },
@@ -184,7 +196,7 @@ function requireWebhook(call: Call): Webhook {
 async function deliveryPage(call: Call, id: number, query: PageRequest) {
   const { rows, pagination } = await readPage(call, query, {
     read: window => call.view.reads.webhooks.attemptPage(id, window),
-    keyOf: ({ position, attempt }) => `${position.revision} ${position.n} ${attempt}`,
+    keyOf: ({ id }) => id,
   })
   const deliveries = rows.map(attempt => schemas.Delivery.toObject(attempt, call))
   return { deliveries, pagination }

@@ -143,7 +143,7 @@ export const identityCommands = {
     /** Linked users whose provider's time begins now, unless it has begun. */
     linkedUserIds: numbers,
     providerTtlMs: count,
-    /** All webhooks that have lost their access. The alert about them is raised, changed or resolved. */
+    /** All webhooks that have lost their access or were disabled by failures. The alert about them is raised, changed or resolved. */
     stoppedWebhookIds: numbers,
   }),
   /** Proposed by the leader. Deletes expired revocations, API tokens, keys and login failures, up to `rowsMax` each. */

@@ -48,7 +48,8 @@ export const sealingCommands = {
     what: oneOf(secretKinds),
     /**
      * The id of the signing key or webhook. For the mail password, the revision at which it was set; for a TSIG key,
-     * its zone's id and revision with a space between, or for a key for updates `key` and its id.
+     * its zone's id and revision with a space between, or for a key for updates `key` and its id. For a webhook's
+     * URL or Authorization header, see `credentialId`.
      */
     id: text,
     sealed: text,

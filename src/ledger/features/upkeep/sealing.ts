@@ -5,6 +5,7 @@ import type { Command } from '../../core/commands.js'
 import { type Decision, done } from '../../core/decision.js'
 import { saveZone } from '../../core/dns/zone-serials.js'
 import { saveZoneKey } from '../dns/updates/zone-keys.js'
+import { credentialFields, credentialId } from '../webhooks/credentials.js'
 
 /** Does nothing if the value was deleted or replaced in the meantime. */
 export function sealSecret(context: CommandContext, command: Command<'secret.seal'>): Decision {
@@ -19,6 +20,7 @@ export function sealSecret(context: CommandContext, command: Command<'secret.sea
     case 'webhook': {
       const webhook = rows.webhooks.webhook(Number(id))
       if (webhook !== null) rows.webhooks.saveWebhook({ ...webhook, secret })
+      else sealCredential(context, id, secret)
       break
     }
     case 'tsig': {
@@ -37,4 +39,14 @@ export function sealSecret(context: CommandContext, command: Command<'secret.sea
     }
   }
   return done()
+}
+
+/** Webhooks have had no credentials before command version 20, so older logs find nothing to change here. */
+function sealCredential({ rows }: CommandContext, id: string, sealed: string): void {
+  const webhookId = Number.parseInt(id, 10)
+  const webhook = Number.isSafeInteger(webhookId) ? rows.webhooks.webhook(webhookId) : null
+  if (webhook === null) return
+  const field = credentialFields.find(name => credentialId(webhook, name) === id)
+  if (field !== undefined && webhook[field] !== null)
+    rows.webhooks.saveWebhook({ ...webhook, [field]: sealed })
 }

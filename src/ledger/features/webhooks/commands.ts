@@ -2,7 +2,7 @@
 
 import { secretField } from '../../core/sealed.js'
 import { type AnyCommandOf, command, since } from '../../declarations/command.js'
-import { MODEL_VERSION } from '../../declarations/command-versions.js'
+import { MODEL_VERSION, WEBHOOK_OPTIONS_VERSION } from '../../declarations/command-versions.js'
 import {
   count,
   enumCodeList,
@@ -13,7 +13,7 @@ import {
   optional,
   text,
 } from '../../declarations/field.js'
-import { deliveryEventCodes, webhookEventCodes } from '../../declarations/names.js'
+import { deliveryEventCodes, webhookEventCodes, webhookFormats } from '../../declarations/names.js'
 import {
   changes,
   inlinedRecord,
@@ -31,6 +31,8 @@ export const WEBHOOKS_MAX = 50
 export const WEBHOOKS_OF_CLUSTER_MAX = 500
 export const EVENTS_PER_WEBHOOK_MAX = 10
 export const FILTER_ACTIONS_MAX = 100
+/** Enough for a JSON Web Token with many claims. */
+export const AUTHORIZATION_CHARACTERS_MAX = 4096
 /** Delivery attempts per event, including the first. */
 export const DELIVERY_ATTEMPTS_MAX = 3
 /** A webhook is disabled after this many consecutive events fail all their attempts. */
@@ -65,15 +67,23 @@ export const webhookCommands = {
     events: webhookFields.events,
     description: webhookFields.description,
     filter: since(MODEL_VERSION, optional(part(WebhookFilter))),
+    format: since(WEBHOOK_OPTIONS_VERSION, optional(oneOf(webhookFormats))),
+    secretUrl: since(WEBHOOK_OPTIONS_VERSION, optional(text)),
+    authorization: since(WEBHOOK_OPTIONS_VERSION, optional(text)),
   }),
-  /** Disabling drops pending retries. Re-enabling resets the failure count and delivers only new events. */
+  /** Disabling drops pending retries. Re-enabling resets the failure count. A new URL removes the Authorization header. */
   'webhook.update': command(121, 6, 'update', {
     id: count,
     set: changes({
       ...webhookFields,
       isActive: flag,
       filter: since(MODEL_VERSION, changes(filterFields)),
+      format: since(WEBHOOK_OPTIONS_VERSION, oneOf(webhookFormats)),
+      secretUrl: since(WEBHOOK_OPTIONS_VERSION, text),
+      authorization: since(WEBHOOK_OPTIONS_VERSION, maybe(text)),
     }),
+    /** Without this, a re-enabled webhook gets only new events. */
+    resendMissed: since(WEBHOOK_OPTIONS_VERSION, optional(flag)),
   }),
   /** Also deletes pending retries. `personal.tidy` deletes the recorded attempts later. */
   'webhook.delete': command(122, 6, 'update', { id: count }),
@@ -91,6 +101,11 @@ export const webhookCommands = {
         seen: inlinedRecord(HistoryPosition),
         /** In the order of their positions. */
         attempts: listOf(ReportedAttempt),
+        /**
+         * The webhook's `resends` when the attempts began; absent for 0. A report from before a resend is skipped,
+         * because its `seen` would move the cursor past the events that are to be resent.
+         */
+        resends: since(WEBHOOK_OPTIONS_VERSION, optional(count)),
       }),
     ),
   }),

@@ -4,6 +4,7 @@
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision } from '../../core/decision.js'
+import { WEBHOOK_OPTIONS_VERSION } from '../../declarations/command-versions.js'
 import {
   DELIVERY_ATTEMPTS_MAX,
   PENDING_MAX,
@@ -12,7 +13,12 @@ import {
 } from './commands.js'
 import { checkReports } from './delivery-checks.js'
 import type { PendingDelivery, Webhook } from './entities.js'
-import { comparePositions, type HistoryPosition, laterPosition } from './position.js'
+import {
+  comparePositions,
+  earlierPosition,
+  type HistoryPosition,
+  laterPosition,
+} from './position.js'
 import { changeWebhook } from './webhooks.js'
 
 /** The result's `rows` is the number of attempts recorded. */
@@ -23,9 +29,9 @@ export function recordDeliveries(
   const refused = checkReports(context, reports)
   if (refused !== null) return refused
   let rows = 0
-  for (const { webhookId, seen, attempts } of reports) {
+  for (const { webhookId, seen, attempts, resends = 0 } of reports) {
     const webhook = context.rows.webhooks.webhook(webhookId)
-    if (webhook === null) continue
+    if (webhook === null || webhook.resends !== resends) continue
     const recorder = new AttemptRecorder(context, webhook)
     for (const attempt of attempts) recorder.add(attempt)
     rows += recorder.finish(seen)
@@ -82,7 +88,7 @@ class AttemptRecorder {
     }
     webhooks.endPendingDelivery(this.webhook.id, attempt.position)
     this.pendingCount -= 1
-    if (!isDelivered(attempt)) this.countFailure()
+    if (!isDelivered(attempt)) this.countFailure(attempt.position)
   }
 
   /** Stores the attempt for display. A success resets the consecutive failure count. */
@@ -92,8 +98,11 @@ class AttemptRecorder {
     const id = rows.nextId('delivery')
     rows.webhooks.insertAttempt({ id, webhookId: this.webhook.id, ...fields, attemptedMs })
     this.recordedCount += 1
-    if (isDelivered(attempt))
-      this.webhook = { ...this.webhook, failures: 0, lastDeliveryMs: attemptedMs }
+    if (!isDelivered(attempt)) return
+    // An attempt that was still running when the webhook was disabled must not erase the reason for that.
+    const keepsFailures = this.tracksMissedEvents && !this.webhook.isActive
+    const reset = keepsFailures ? {} : { failures: 0, firstMissed: null }
+    this.webhook = { ...this.webhook, ...reset, lastDeliveryMs: attemptedMs }
   }
 
   private queueRetry(attempt: ReportedAttempt): void {
@@ -106,15 +115,28 @@ class AttemptRecorder {
     return { webhookId: this.webhook.id, position, attempts: attempt, dueMs }
   }
 
-  private countFailure(): void {
+  private countFailure(position: HistoryPosition): void {
+    this.noteMissed(position)
     const failures = this.webhook.failures + 1
     if (failures < WEBHOOK_FAILURES_MAX) {
       this.webhook = { ...this.webhook, failures }
       return
     }
+    // Disabling drops the pending retries, so their events are missed too.
+    this.noteMissed(this.context.rows.webhooks.firstPendingPosition(this.webhook.id) ?? position)
     const disabled = { failures, isActive: false }
     this.webhook = changeWebhook(this.context, 'webhook.disabled', this.webhook, disabled)
     this.pendingCount = 0
+  }
+
+  private noteMissed(position: HistoryPosition): void {
+    if (!this.tracksMissedEvents) return
+    const firstMissed = earlierPosition(this.webhook.firstMissed ?? position, position)
+    this.webhook = { ...this.webhook, firstMissed }
+  }
+
+  private get tracksMissedEvents(): boolean {
+    return this.context.version >= WEBHOOK_OPTIONS_VERSION
   }
 
   private advanceSeen(position: HistoryPosition): void {

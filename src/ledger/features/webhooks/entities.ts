@@ -8,6 +8,7 @@ import {
   enumCodeList,
   field,
   flag,
+  historyAs,
   inColumn,
   maybe,
   notInHistory,
@@ -19,7 +20,7 @@ import {
   time,
 } from '../../declarations/field.js'
 import type { NameOf } from '../../declarations/name-codes.js'
-import { deliveryEventCodes, webhookEventCodes } from '../../declarations/names.js'
+import { deliveryEventCodes, webhookEventCodes, webhookFormats } from '../../declarations/names.js'
 import {
   inlinedRecord,
   part,
@@ -31,6 +32,7 @@ import { HistoryPosition } from './position.js'
 
 export const webhookEvents = webhookEventCodes.names
 export type WebhookEvent = NameOf<typeof webhookEventCodes>
+export type WebhookFormat = NameOf<typeof webhookFormats>
 export type DeliveryEvent = NameOf<typeof deliveryEventCodes>
 
 /** The `userId` of a webhook that was created without signing in. */
@@ -48,10 +50,14 @@ export const filterFields = {
 export const WebhookFilter = record(filterFields)
 export type WebhookFilter = RecordOf<typeof WebhookFilter>
 
+/** An event's position in history, stored in the database as one number. */
+const position = field<HistoryPosition>('position')
+
 /** In these records, `count` declares a non-negative integer, and `inlinedRecord` inlines the fields of another record. */
 export const Webhook = record({
   id: count,
   userId: count,
+  /** If the URL is a secret, this has only its scheme and host. */
   url: text,
   /** The signing key, shown only on creation. Encrypted if the cluster has a secret of its own. */
   secret: secret(text),
@@ -73,12 +79,29 @@ export const Webhook = record({
   narrowing: addedLater(maybe(part(Narrowing)), () => null),
   /** Revoking this token stops it; its expiry does not. Before command version 13, only narrowed tokens were noted. */
   apiTokenId: addedLater(notInHistory(maybe(count)), () => null),
+  format: addedLater(
+    historyAs('format', oneOf(webhookFormats), format => (format === 'json' ? undefined : format)),
+    () => 'json' as const,
+  ),
+  /** The whole URL, encrypted, if the format is `slack`. Anybody who knows such a URL can post to the channel. */
+  secretUrl: secret(maybe(text)),
+  /** The value of the Authorization header, encrypted. */
+  authorization: secret(maybe(text)),
+  /** Results and history contain no secrets, so they need this field to tell that there is a header. */
+  hasAuthorization: addedLater(
+    historyAs('has_authorization', flag, isSet => isSet || undefined),
+    () => false,
+  ),
+  /** The earliest event that was given up since the last successful attempt. A resend starts here. */
+  firstMissed: addedLater(notInHistory(maybe(position)), () => null),
+  /** How often `seen` was moved back to resend missed events. */
+  resends: addedLater(
+    historyAs('resends', count, resends => resends || undefined),
+    () => 0,
+  ),
 })
 export type Webhook = RecordOf<typeof Webhook>
 export type WebhookWithoutSecret = WithoutSecrets<typeof Webhook>
-
-/** An event's position in history, stored in the database as one number. */
-const position = field<HistoryPosition>('position')
 
 /** An event awaiting a retry. */
 export const PendingDelivery = record({

@@ -6,6 +6,7 @@ import type { Image } from '../../declarations/image.js'
 import { parseAddress } from '../../space/address/address-text.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import { type Cidr, networkRange, rangesOverlap } from '../../space/address/range.js'
+import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import type { ChangeAction } from '../kinds.js'
 import type { WebhookFilter } from './entities.js'
 
@@ -17,6 +18,10 @@ export function actionKindOf(action: ChangeAction): string {
   return `${action.slice(0, action.indexOf('.'))}.*`
 }
 
+export function asksForAlerts(actions: readonly string[]): boolean {
+  return actions.some(action => action.startsWith('alert.'))
+}
+
 /** What moves into or out of the VRF or CIDR matches too. What has no VRF or no addresses matches neither. */
 export function matchesFilter(
   { actions, vrfId, cidr }: WebhookFilter,
@@ -24,8 +29,10 @@ export function matchesFilter(
   reservationVrf: ReservationVrf,
 ): boolean {
   const { action, before, after } = change
-  if (actions.length > 0 && !actions.includes(action) && !actions.includes(actionKindOf(action)))
-    return false
+  const isNamed = actions.includes(action) || actions.includes(actionKindOf(action))
+  // An empty list stands for all changes to the plan. Alerts are sent only if the list names them.
+  const isImplied = actions.length === 0 && change.entity !== 'alert'
+  if (!isNamed && !isImplied) return false
   const wanted = cidr === null ? null : parseCidr(cidr)
   if (wanted !== null && isFailure(wanted)) return false
   return [before, after].some(
@@ -58,6 +65,8 @@ function addressesOf({ entity }: Change, image: Image): string {
       return `${image.ip}-${image.end_ip ?? image.ip}`
     case 'range':
       return `${image.first}-${image.last}`
+    case 'alert':
+      return String(image.subject)
     default:
       return ''
   }
@@ -65,6 +74,7 @@ function addressesOf({ entity }: Change, image: Image): string {
 
 function vrfIdOf(change: Change, image: Image, reservationVrf: ReservationVrf): unknown {
   if (change.entity === 'vrf') return change.entityId
+  if (change.entity === 'alert') return image.vrf_id ?? DEFAULT_VRF_ID
   // History does not record the VRF of a reservation.
   return change.entity === 'reservation' ? reservationVrf(change.entityId) : image.vrf_id
 }

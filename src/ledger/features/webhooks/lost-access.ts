@@ -3,6 +3,7 @@
 import type { IdentityView } from '../../core/access/identities.js'
 import { type Loss, lossOf } from '../../core/access/lost-access.js'
 import { NO_OWNER, REVOKED_TOKEN, type WebhookWithoutSecret } from './entities.js'
+import { asksForAlerts } from './filter.js'
 
 /** What a node's options allow. */
 export type WebhookPolicy = {
@@ -23,5 +24,7 @@ export function lossOfWebhook(
   // Those of /ipam have no filter, and their events are not scoped.
   const right = filter === null ? 'update' : isOpen && !rights.isConfined ? 'read' : 'manage'
   const isRevoked = apiTokenId === REVOKED_TOKEN
-  return lossOf(identities.user(userId), { timeMs, isRevoked, needs: { right, of: rights } })
+  const loss = lossOf(identities.user(userId), { timeMs, isRevoked, needs: { right, of: rights } })
+  const lacksAdmin = asksForAlerts(filter?.actions ?? []) && !rights.permits('admin')
+  return loss ?? (lacksAdmin ? 'right-lost' : null)
 }

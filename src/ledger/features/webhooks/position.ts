@@ -22,3 +22,11 @@ export function endOfEntry(revision: number): HistoryPosition {
 export function laterPosition(a: HistoryPosition, b: HistoryPosition): HistoryPosition {
   return comparePositions(a, b) < 0 ? b : a
 }
+
+export function earlierPosition(a: HistoryPosition, b: HistoryPosition): HistoryPosition {
+  return comparePositions(a, b) < 0 ? a : b
+}
+
+export function positionBefore({ revision, n }: HistoryPosition): HistoryPosition {
+  return n > 0 ? { revision, n: n - 1 } : endOfEntry(Math.max(0, revision - 1))
+}

@@ -14,6 +14,7 @@ export interface WebhookRows {
   webhookCount(userId: number | null): number
   /** A delivery that awaits a retry. `position` identifies the change in history that it reports. */
   pendingDelivery(webhookId: number, position: HistoryPosition): PendingDelivery | null
+  firstPendingPosition(webhookId: number): HistoryPosition | null
   pendingCount(webhookId: number): number
   savePendingDelivery(pending: PendingDelivery): void
   endPendingDelivery(webhookId: number, position: HistoryPosition): void

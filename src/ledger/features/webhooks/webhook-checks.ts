@@ -4,7 +4,11 @@ import { checkLine, checkText } from '../../core/checks.js'
 import { invalid, type Refused, reasonOfRefusal } from '../../core/decision.js'
 import { isSealed, sealedLength } from '../../core/sealed.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
-import { EVENTS_PER_WEBHOOK_MAX, FILTER_ACTIONS_MAX } from './commands.js'
+import {
+  AUTHORIZATION_CHARACTERS_MAX,
+  EVENTS_PER_WEBHOOK_MAX,
+  FILTER_ACTIONS_MAX,
+} from './commands.js'
 import { type Webhook, type WebhookFilter, webhookEvents } from './entities.js'
 
 /** In code points. */
@@ -18,12 +22,17 @@ const SEALED_SECRET_CHARACTERS_MAX = sealedLength(4 * SECRET_CHARACTERS_MAX)
 /** Scheme and authority, and what follows them (RFC 3986, 3). */
 const HTTP_URL = /^https?:\/\/([^/?#]+)(?:[/?#].*)?$/i
 
+type FormatFields = Pick<Webhook, 'format' | 'secretUrl' | 'filter'>
+
 export function checkWebhook(
-  facts: Pick<Webhook, 'url' | 'events' | 'description' | 'filter'>,
+  facts: FormatFields & Pick<Webhook, 'url' | 'events' | 'description' | 'authorization'>,
 ): Refused | null {
   const { url, events, description, filter } = facts
   return (
     checkWebhookUrl(url) ??
+    checkFormat(facts) ??
+    checkSealed('url', facts.secretUrl, 4 * URL_CHARACTERS_MAX) ??
+    checkSealed('authorization', facts.authorization, AUTHORIZATION_CHARACTERS_MAX) ??
     (filter === null ? checkEvents(events) : checkFilter(filter, events)) ??
     (description === null
       ? null
@@ -42,6 +51,20 @@ export function checkWebhookUrl(url: string, field = 'webhook_url'): Refused | n
   return authority.includes('@')
     ? invalid(field, '(with a password)', 'must not hold a user name or password')
     : null
+}
+
+/** A change of format needs the URL again, so that a secret URL is never shown, and a shown one never called secret. */
+function checkFormat({ format, secretUrl, filter }: FormatFields): Refused | null {
+  const isSlack = format === 'slack'
+  if (isSlack && filter === null) return invalid('format', format, 'cannot go with events')
+  if (isSlack === (secretUrl !== null)) return null
+  return invalid('format', format, 'can be changed only together with the url')
+}
+
+/** The node that encrypted the value has validated its text. */
+function checkSealed(field: string, sealed: string | null, bytesMax: number): Refused | null {
+  if (sealed === null || (isSealed(sealed) && sealed.length <= sealedLength(bytesMax))) return null
+  return invalid(field, '(secret)', `must be encrypted, and at most ${bytesMax} bytes long`)
 }
 
 function checkEvents(events: readonly string[]): Refused | null {

@@ -8,10 +8,13 @@ import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { changesNothing } from '../../core/no-change.js'
 import { findAsOwnerOrAdmin, isShownToToken, notSignedIn, tokenOf } from '../../core/ownership.js'
+import { WEBHOOK_OPTIONS_VERSION } from '../../declarations/command-versions.js'
 import { imageOf } from '../../declarations/record.js'
 import type { ChangeAction } from '../kinds.js'
 import { WEBHOOKS_MAX, WEBHOOKS_OF_CLUSTER_MAX } from './commands.js'
-import { NO_OWNER, REVOKED_TOKEN, Webhook } from './entities.js'
+import { NO_OWNER, REVOKED_TOKEN, Webhook, type WebhookWithoutSecret } from './entities.js'
+import { asksForAlerts } from './filter.js'
+import { checkResend, isDisabledByFailures, resumption } from './missed-events.js'
 import { endOfEntry } from './position.js'
 import { checkSecret, checkWebhook } from './webhook-checks.js'
 
@@ -26,10 +29,13 @@ export function createWebhook(
   // The events of /ipam are not scoped.
   if (context.rights !== null && filter === null)
     return refuse({ code: 'not-permitted', permission: 'update', userId })
-  const facts = { url, secret, events, description, filter }
+  const { format = 'json', secretUrl = null, authorization = null } = command
+  const facts = { url, secret, events, description, filter, format, secretUrl, authorization }
+  const token = tokenOf(context)
   const refused =
     checkWebhook(facts) ??
     checkVrf(context, filter?.vrfId) ??
+    checkAlerts(context, { userId, ...token }, filter?.actions) ??
     checkSecret(secret) ??
     checkCount(context, userId)
   if (refused !== null) return refused
@@ -45,34 +51,54 @@ export function createWebhook(
     createdMs: timeMs,
     updatedMs: timeMs,
     revision,
-    ...tokenOf(context),
+    ...token,
+    hasAuthorization: authorization !== null,
+    firstMissed: null,
+    resends: 0,
   }
   rows.webhooks.saveWebhook(webhook)
   context.record('webhook.created', 'webhook', webhook.id, null, imageOf(Webhook, webhook))
   return answerWithoutSecret(webhook)
 }
 
-/** Disabling drops pending retries. Re-enabling resets the failure count and delivers only new events. */
 export function updateWebhook(
   context: CommandContext,
-  command: Command<'webhook.update'>,
+  { id, set, resendMissed = false }: Command<'webhook.update'>,
 ): Decision {
-  const { filter: filterChanges, ...others } = command.set
-  const lookup = findWebhook(context, command.id)
+  const lookup = findWebhook(context, id)
   if (isFailure(lookup)) return lookup
   const { found } = lookup
-  if (found.filter === null && filterChanges !== undefined)
+  if (found.filter === null && set.filter !== undefined)
     return invalid('filter', '(a filter)', 'cannot be given to a webhook with events')
-  const set = { ...others, filter: found.filter && { ...found.filter, ...filterChanges } }
-  const refused = checkWebhook({ ...found, ...set }) ?? checkVrf(context, filterChanges?.vrfId)
+  const edited = editedWebhook(found, set)
+  const refused =
+    checkWebhook(edited) ??
+    checkVrf(context, set.filter?.vrfId) ??
+    checkAlerts(context, found, set.filter?.actions) ??
+    (resendMissed ? checkResend(found, edited) : null)
   if (refused !== null) return refused
-  const isReenabled = !found.isActive && set.isActive === true
-  const reset = isReenabled ? { failures: 0, seen: endOfEntry(context.revision) } : {}
-  if (changesNothing(context, found, { ...found, ...set })) return answerWithoutSecret(found)
-  const apiTokenId = tokenAfter(context, found, { ...found, ...set })
+  if (changesNothing(context, found, edited)) return answerWithoutSecret(found)
+  const isReenabled = !found.isActive && edited.isActive
+  const resumed = isReenabled ? resumption(context, found, resendMissed) : {}
+  const apiTokenId = tokenAfter(context, found, edited)
   return answerWithoutSecret(
-    changeWebhook(context, 'webhook.updated', found, { ...set, ...reset, apiTokenId }),
+    changeWebhook(context, 'webhook.updated', found, { ...edited, ...resumed, apiTokenId }),
   )
+}
+
+function editedWebhook(before: Webhook, set: Command<'webhook.update'>['set']): Webhook {
+  const { filter: filterChanges, ...others } = set
+  const filter = before.filter && { ...before.filter, ...filterChanges }
+  const secretUrl = set.secretUrl ?? (set.url === undefined ? before.secretUrl : null)
+  const edited = { ...before, ...others, filter, secretUrl }
+  // Otherwise, whoever may edit the webhook could read the header by pointing the URL at a server of their own.
+  const losesHeader = hasOtherUrl(before, edited) && set.authorization === undefined
+  const authorization = losesHeader ? null : edited.authorization
+  return { ...edited, authorization, hasAuthorization: authorization !== null }
+}
+
+function hasOtherUrl(before: Webhook, after: Webhook): boolean {
+  return after.url !== before.url || after.secretUrl !== before.secretUrl
 }
 
 /** A token of its maker that starts it again or points it elsewhere answers for it from then on. */
@@ -80,7 +106,7 @@ function tokenAfter(context: CommandContext, before: Webhook, after: Webhook): n
   const own = context.origin.userId === before.userId ? context.callerTokenId : null
   if (before.apiTokenId === REVOKED_TOKEN) return after.isActive ? own : REVOKED_TOKEN
   // A narrowed token would no longer see its webhook.
-  const isTakenOver = after.url !== before.url && before.narrowing === null
+  const isTakenOver = hasOtherUrl(before, after) && before.narrowing === null
   return (isTakenOver ? own : null) ?? before.apiTokenId
 }
 
@@ -89,7 +115,9 @@ export function stopWebhooksOf(context: CommandContext, token: ApiToken): void {
   const { webhooks } = context.rows
   for (const id of webhooks.webhookIdsOf(token.userId)) {
     const webhook = webhooks.webhook(id)
-    if (webhook?.apiTokenId !== token.id || !webhook.isActive) continue
+    if (webhook?.apiTokenId !== token.id) continue
+    const couldResend = context.version >= WEBHOOK_OPTIONS_VERSION && isDisabledByFailures(webhook)
+    if (!webhook.isActive && !couldResend) continue
     const stopped = { isActive: false, apiTokenId: REVOKED_TOKEN }
     changeWebhook(context, 'webhook.disabled', webhook, stopped)
   }
@@ -134,6 +162,17 @@ function checkVrf(context: CommandContext, id: number | null = null): Refused | 
   return refuse({ code: 'vrf-not-found', vrf: String(id) })
 }
 
+/** It is the owner who must be an admin, because deliveries have the owner's permissions. */
+function checkAlerts(
+  { version, identities }: CommandContext,
+  { userId, narrowing }: Pick<Webhook, 'userId' | 'narrowing'>,
+  actions: readonly string[] = [],
+): Refused | null {
+  if (version < WEBHOOK_OPTIONS_VERSION || !asksForAlerts(actions)) return null
+  if (userId !== NO_OWNER && identities.rightsOf(userId, narrowing).permits('admin')) return null
+  return invalid('actions', actions.join(', '), 'may name alerts only if an admin owns the webhook')
+}
+
 function checkCount({ rows }: CommandContext, userId: number): Refused | null {
   // The limit per user, then that of the whole cluster (owner null).
   for (const [max, ownerId] of [
@@ -146,6 +185,7 @@ function checkCount({ rows }: CommandContext, userId: number): Refused | null {
   return null
 }
 
-function answerWithoutSecret({ secret: _, ...webhook }: Webhook): Decision {
-  return answer({ type: 'webhook', webhook })
+function answerWithoutSecret(stored: Webhook): Decision {
+  const { secret: _secret, secretUrl: _secretUrl, authorization: _authorization, ...shown } = stored
+  return answer({ type: 'webhook', webhook: shown satisfies WebhookWithoutSecret })
 }

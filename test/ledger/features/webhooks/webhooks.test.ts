@@ -4,13 +4,19 @@
 import {
   type Command,
   commandVersionOf,
+  lossOfWebhook,
   NO_OWNER,
   WEBHOOKS_MAX,
   WEBHOOKS_OF_CLUSTER_MAX,
-  type Webhook,
+  type WebhookWithoutSecret,
   webhookEvents,
 } from '../../../../src/ledger/index.js'
-import { pendingRow, webhookRow } from '../../../support/ledger-rows-webhooks.js'
+import {
+  noCredentials,
+  noWebhookOptions,
+  pendingRow,
+  webhookRow,
+} from '../../../support/ledger-rows-webhooks.js'
 import { t } from '../../../support/tap.js'
 import { asUser, refusalOf } from '../../office.js'
 import { worldOfUsers } from '../../users.js'
@@ -34,7 +40,7 @@ const update = (id: number, set: Command<'webhook.update'>['set']): Command => (
 })
 const remove = (id: number): Command => ({ type: 'webhook.delete', id })
 
-function runForWebhook(world: World, userId: number, command: Command): Omit<Webhook, 'secret'> {
+function runForWebhook(world: World, userId: number, command: Command): WebhookWithoutSecret {
   const outcome = asUser(world, userId, command)
   if (!outcome.ok || outcome.result.type !== 'webhook') throw new Error(JSON.stringify(outcome))
   return outcome.result.webhook
@@ -60,9 +66,14 @@ t.test('a webhook starts at the current revision, and its secret is never return
     filter: null,
     narrowing: null,
     apiTokenId: null,
+    ...noWebhookOptions,
   }
   t.strictSame(webhook, withoutSecret)
-  t.strictSame(world.rows.webhooks.webhook(1), { ...withoutSecret, secret: 'whsec_abc' })
+  t.strictSame(world.rows.webhooks.webhook(1), {
+    ...withoutSecret,
+    ...noCredentials,
+    secret: 'whsec_abc',
+  })
   t.match(world.lastChanges(), [
     {
       action: 'webhook.created',
@@ -253,4 +264,17 @@ t.test('without signing in, only a webhook that has no owner can be changed', as
   t.has(asUser(world, ANN, remove(2)), { refusal: { code: 'personal-not-found' } })
   t.has(world.result(update(2, { isActive: false })), { webhook: { isActive: false } })
   t.ok(asUser(world, ROOT, remove(2)).ok)
+})
+
+t.test('a webhook for alerts stops when its owner is no longer an admin', async t => {
+  const world = worldOfUsers()
+  const setRole = (role: 'admin' | 'manager') =>
+    world.result({ type: 'user.update', id: ANN, ifRevision: null, set: { role } })
+  setRole('admin')
+  const filter = { actions: ['alert.*'], vrfId: null, cidr: null }
+  const webhook = runForWebhook(world, ANN, create({ events: [], filter }))
+  const now = { timeMs: START_MS, isOpen: false }
+  t.equal(lossOfWebhook(world.ledger.identities(), webhook, now), null)
+  setRole('manager')
+  t.equal(lossOfWebhook(world.ledger.identities(), webhook, now), 'right-lost')
 })

@@ -6,19 +6,21 @@ import {
   type DeliveryAttempt,
   FILTER_ACTIONS_MAX,
   type WebhookWithoutSecret,
+  webhookFormats,
 } from '../../../../ledger/index.js'
-import { noExtraFields, stringOrNull } from '../../../answer/schema-parts.js'
+import { enumSchemaOf, noExtraFields, stringOrNull } from '../../../answer/schema-parts.js'
 import { view } from '../../../answer/view.js'
 import type { Call } from '../../../call.js'
 import { actionNames } from '../../../history/actions.js'
+import { alertEventNames } from '../../../history/alert-events.js'
 import { formatId } from '../../../request/ids.js'
 import * as shared from '../../../resources/webhooks.js'
 import { vrfName } from '../schemas.js'
 
-/** The actions that /watch shows, by their names there, and their kinds; each with its name in the ledger. */
+/** The actions that /watch shows, by their names there, those of alerts, and their kinds; each with its name in the ledger. */
 export const ledgerActions: ReadonlyMap<string, string> = new Map(
   (Object.keys(actionNames) as ChangeAction[]).flatMap((action): [string, string][] => {
-    const { event } = actionNames[action]
+    const event = actionNames[action].event ?? alertEventNames.get(action)
     const kind = actionKindOf(action)
     return event === undefined
       ? []
@@ -33,8 +35,11 @@ const shownActions = new Map([...ledgerActions].map(([shown, action]) => [action
 const actions = Type.Array(Type.String({ enum: [...ledgerActions.keys()] }), {
   maxItems: FILTER_ACTIONS_MAX,
   uniqueItems: true,
-  description: 'Actions as /api/v1/watch names them, or kinds of them. Empty: all.',
+  description:
+    'Actions as /api/v1/watch names them, or kinds of them. Empty: all. Alerts are sent only if they are named, and only if an admin owns the webhook.',
 })
+
+const format = enumSchemaOf(webhookFormats)
 
 const settings = {
   actions: Type.Optional(actions),
@@ -55,6 +60,12 @@ const settings = {
     ),
   ),
   description: Type.Optional(shared.webhookDescription),
+  format: Type.Optional({
+    ...format,
+    description:
+      '`json` sends a WatchEvent. `slack` sends one line of text, and makes the URL a secret; it is the default for the URL of an incoming webhook of Slack. A change needs the URL again.',
+  }),
+  authorization: Type.Optional(shared.authorization),
 }
 
 export const NewWebhook = Type.Object(
@@ -63,13 +74,21 @@ export const NewWebhook = Type.Object(
 )
 
 export const WebhookPatch = Type.Object(
-  { url: Type.Optional(shared.url), ...settings, is_active: Type.Optional(Type.Boolean()) },
+  {
+    url: Type.Optional(shared.url),
+    ...settings,
+    is_active: Type.Optional(Type.Boolean()),
+    resend_missed: Type.Optional(shared.resendMissed),
+  },
   { title: 'ChangeWebhookPatch', minProperties: 1, ...noExtraFields },
 )
 
 export const Webhook = view<WebhookWithoutSecret, Call>('ChangeWebhook', {
   id: [Type.String({ examples: ['webhook-1'] }), ({ id }) => formatId.other('webhook', id)],
-  url: [Type.String(), ({ url }) => url],
+  url: [
+    Type.String({ description: 'With the format `slack`, the path is shown as `/***`.' }),
+    ({ url }) => url,
+  ],
   actions: [
     Type.Array(Type.String()),
     ({ filter }) => (filter?.actions ?? []).map(action => shownActions.get(action) ?? action),
@@ -77,6 +96,7 @@ export const Webhook = view<WebhookWithoutSecret, Call>('ChangeWebhook', {
   vrf: [Type.String({ nullable: true, description: 'Its id, if the VRF was deleted.' }), vrfOf],
   cidr: [stringOrNull, ({ filter }) => filter?.cidr ?? null],
   ...shared.stateFields,
+  format: [format, webhook => webhook.format],
 })
 
 export const CreatedWebhook = Type.Object(

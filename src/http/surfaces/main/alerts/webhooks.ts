@@ -2,14 +2,16 @@
 // so every route is `guarded`: where sign-in is optional, other machines still need a token.
 import { type Static, Type } from '@sinclair/typebox'
 import {
+  asksForAlerts,
   formatCidr,
   NO_OWNER,
   parseCidr,
+  WEBHOOK_OPTIONS_VERSION,
   type Webhook,
   type WebhookFilter,
 } from '../../../../ledger/index.js'
 import { isFailure, omitUndefined } from '../../../../lib/index.js'
-import { expectResult, isOwnOf, requireManage } from '../../../../service/index.js'
+import { expectResult, isOwnOf, requireManage, requireVersion } from '../../../../service/index.js'
 import { invalidValueError } from '../../../answer/api-error.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import { noStoreHeaders } from '../../../answer/send.js'
@@ -17,7 +19,13 @@ import { timestamp } from '../../../answer/timestamps.js'
 import type { Call } from '../../../call.js'
 import { withSignal } from '../../../call-signal.js'
 import { submitOrReplay } from '../../../commands/submit.js'
-import { newSealedSecret, requireUrl, secretOf } from '../../../commands/webhook-commands.js'
+import {
+  newSealedSecret,
+  requireUrl,
+  resendOf,
+  sealedAuthorization,
+  secretOf,
+} from '../../../commands/webhook-commands.js'
 import { newWebhooksLimit } from '../../../limits/ipam-rules.js'
 import type { LimitRule } from '../../../limits/rule.js'
 import { answerPage, pageParameters } from '../../../lists/lists.js'
@@ -27,6 +35,7 @@ import { notFound as personalNotFound } from '../../../request/uuids.js'
 import { WebhookTestResult } from '../../../resources/webhooks.js'
 import { defineRoute, type Route } from '../../../route.js'
 import * as schemas from './webhook-schemas.js'
+import { targetChanges, targetOf } from './webhook-target.js'
 
 const common = { tag: 'Webhooks', guarded: true, scoped: true } as const
 const PATH = '/api/v1/webhooks'
@@ -49,19 +58,24 @@ const createWebhook = defineRoute({
   },
   answers: { 201: { description: 'The webhook.', schema: schemas.CreatedWebhook } },
   handle: async (call, { body }) => {
-    const { url, description = null } = body
-    requireUrl('url', url)
+    const { description = null } = body
+    requireUrl('url', body.url)
+    const header = omitUndefined({
+      authorization: sealedAuthorization(call, body.authorization ?? undefined),
+    })
     const plan = () => {
       const filter = { actions: [], vrfId: null, cidr: null, ...filterOf(call, body) }
       const secret = newSealedSecret(call)
-      return { type: 'webhook.create', url, secret, events: [], description, filter } as const
+      const fields = { ...targetOf(call, body), ...header, secret, description, filter }
+      return { type: 'webhook.create', ...fields, events: [] } as const
     }
     const { result, headers } = await submitOrReplay(call, plan, body)
     const { webhook } = expectResult(result, 'webhook')
     // The command line's CSV has the order of the fields, in which later ones must come last.
-    const { stopped_reason, ...shown } = schemas.Webhook.toObject(webhook, call)
-    const secret_key = secretOf(call, webhook.id)
-    const response = JSON.stringify({ ...shown, secret_key, stopped_reason })
+    const shown = Object.entries(schemas.Webhook.toObject(webhook, call))
+    const firstLaterField = shown.findIndex(([name]) => name === 'stopped_reason')
+    shown.splice(firstLaterField, 0, ['secret_key', secretOf(call, webhook.id)])
+    const response = JSON.stringify(Object.fromEntries(shown))
     headers.push('Location', `${PATH}/${formatId.other('webhook', webhook.id)}`, ...noStoreHeaders)
     return { status: 201, body: response, headers }
   },
@@ -114,7 +128,8 @@ const updateWebhook = defineRoute({
   paths: [`${PATH}/:id`],
   id: 'updateChangeWebhook',
   summary: 'Edit or re-enable a webhook for changes',
-  description: 'Omitted fields are unchanged. Once re-enabled, it gets only new changes.',
+  description:
+    'Omitted fields are unchanged. Once re-enabled, it gets only new changes, unless `resend_missed` is set.',
   permission: 'update',
   body: schemas.WebhookPatch,
   example: { description: 'Tells the network team' },
@@ -122,10 +137,14 @@ const updateWebhook = defineRoute({
   handle: async (call, { body }) => {
     const { url, description, is_active: isActive } = body
     if (url !== undefined) requireUrl('url', url)
+    const authorization = sealedAuthorization(call, body.authorization)
     const plan = () => {
-      const { id } = requireWebhook(call)
-      const set = omitUndefined({ url, description, isActive, filter: filterOf(call, body) })
-      return { type: 'webhook.update', id, set } as const
+      const current = requireWebhook(call)
+      const filter = filterOf(call, body)
+      const target = targetChanges(call, body, current)
+      const set = omitUndefined({ ...target, description, isActive, filter, authorization })
+      const resend = resendOf(call, current.id, body.resend_missed)
+      return { type: 'webhook.update', id: current.id, set, ...resend } as const
     }
     const { result, headers } = await submitOrReplay(call, plan, body)
     const { webhook } = expectResult(result, 'webhook')
@@ -165,16 +184,16 @@ const testWebhook = defineRoute({
   answers: { 200: { description: 'The result.', schema: WebhookTestResult.schema } },
   handle: async call => {
     await call.awaitLinearizableRead()
-    const { id, url, secret } = requireWebhook(call)
+    const webhook = requireWebhook(call)
     requireManage(call.access)
     const event = {
       ...{ revision: 0, n: 0, time: timestamp(call.app.nowMs()), action: 'test' },
-      ...{ resource: formatId.other('webhook', id), before: null, after: null },
+      ...{ resource: formatId.other('webhook', webhook.id), before: null, after: null },
       ...{ user: call.caller?.user.username ?? 'system', details: 'A test of this webhook' },
     }
     const { testSender } = call.app
     const result = await withSignal(call, signal =>
-      testSender.webhook({ url, secret, event }, signal),
+      testSender.webhook({ ...webhook, event }, signal),
     )
     return { status: 200, body: WebhookTestResult.toJson(result) }
   },
@@ -203,8 +222,11 @@ function filterOf(
   { actions, vrf, cidr }: Static<typeof schemas.WebhookPatch>,
 ): Partial<WebhookFilter> {
   const idOf = (name: string) => (view.reads.vrfNamed(name) ?? notFound('VRF', name)).id
+  const stored = actions?.map(action => schemas.ledgerActions.get(action) ?? action)
+  // A leader of an earlier release would skip the alerts without a word.
+  if (asksForAlerts(stored ?? [])) requireVersion(view.reads, WEBHOOK_OPTIONS_VERSION)
   return omitUndefined({
-    actions: actions?.map(action => schemas.ledgerActions.get(action) ?? action),
+    actions: stored,
     vrfId: typeof vrf === 'string' ? idOf(vrf) : vrf,
     cidr: typeof cidr === 'string' ? canonicalCidr(cidr) : cidr,
   })

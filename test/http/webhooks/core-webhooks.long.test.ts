@@ -1,8 +1,8 @@
 // /api/v1/webhooks and /api/v1/alerts. Nothing is sent here: see test/system/change-webhooks.release.test.ts.
 
-import { defaultHttpOptions } from '../../src/http/index.js'
-import { t } from '../support/tap.js'
-import { startIpam } from './region/ipam.js'
+import { defaultHttpOptions } from '../../../src/http/index.js'
+import { t } from '../../support/tap.js'
+import { startIpam } from '../region/ipam.js'
 
 const PATH = '/api/v1/webhooks'
 const url = 'http://127.0.0.1:9/hook'
