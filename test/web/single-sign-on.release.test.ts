@@ -227,7 +227,7 @@ t.test('single sign-on', { skip, timeout: 600_000 }, async t => {
       ['robin', ADMIN.password],
     ] as const)
       t.equal(reasonOf(await login(name, password)), 'invalid-credentials', name)
-    await logged(/the directory has no such name and password/)
+    await logged(/the directory does not accept the sign-in/)
     t.equal(reasonOf(await login('nora')), 'no-access')
     t.match((await login('otto')).body, { user: { username: /^otto.+/ } }, 'not the local otto')
   })

@@ -159,7 +159,7 @@ async function signInAtDirectory(
     // An unknown name may be a password in the wrong field, so it is not logged.
     const logFields = { client: access.client.address, dn: entry?.dn ?? null }
     if (verified === null)
-      access.service.internal.log.info(logFields, 'the directory has no such name and password')
+      access.service.internal.log.info(logFields, 'the directory does not accept the sign-in')
     return verified
   })
   return person && admit(access, rules, person, nameAndAddressKey(access, attempt))
