@@ -77,6 +77,10 @@ export class MemberJob {
   readonly #caughtUpSince = new Map<number, number>()
   /** When to check again each node that did not answer at the address that it claims, in monotonic ms. */
   readonly #recheckAt = new Map<number, number>()
+  /**
+   * Counts across terms, because a successor with a stalled disk hands leadership straight back. Starting again with
+   * the same successor would then never end.
+   */
   #transfersTried = 0
   /** The entry that the voters must store before the pending change is made; null until such a change is due. */
   #probeIndex: number | null = null
@@ -104,6 +108,7 @@ export class MemberJob {
     if (step?.type !== 'probe') this.#probeIndex = null
     if (step !== null) await this.#execute(step)
     const status = this.#dependencies.raft.status()
+    if (step === null && status.role === 'leader') this.#transfersTried = 0
     // Nothing announces that a learner has caught up, or that the voters that a removal waits for are back.
     if (step !== null || (status.role === 'leader' && this.#awaitedLearners(status).length > 0))
       return 0
@@ -116,7 +121,7 @@ export class MemberJob {
     if (status.role !== 'leader') {
       this.#caughtUpSince.clear()
       this.#recheckAt.clear()
-      this.#transfersTried = 0
+      if (!status.membership.voters.includes(status.nodeId)) this.#transfersTried = 0
       return null
     }
     const members = addressBook()

@@ -15,3 +15,7 @@ t.test('an unforced change never stops a cluster that was serving', async t => {
   }
   t.ok((totals.checks['writes during maintenance'] ?? 0) > 10 * SEEDS)
 })
+
+t.test('a leader is removed although its first successor has a slow disk', async t => {
+  t.same((await new MaintenanceSimulation(972188347).run()).findings, [])
+})
