@@ -11,6 +11,8 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
     240033465,
     // The dry run of a resize left out a client that the growing scope took over from a disabled one.
     836889585,
+    // A member's move of a network took other users' addresses beyond the quota in the new VRF.
+    442617087,
   ],
   model: [],
   simulator: [],

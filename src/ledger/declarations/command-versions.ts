@@ -224,3 +224,6 @@ export const OWN_REFERENCE_VERSION = 20
 
 /** From this version, a webhook can have an Authorization header and Slack's format, get alerts, and resend events. */
 export const WEBHOOK_OPTIONS_VERSION = 20
+
+/** From this version, moving a network to another VRF counts everybody's addresses against `addresses_max`. */
+export const MOVE_QUOTA_VERSION = 20

@@ -184,6 +184,20 @@ t.test(
   },
 )
 
+t.test("a move counts other users' addresses against the quota in the new VRF", async t => {
+  const { world, mia, max } = planned(
+    { type: 'vrf.create', name: 'lab', description: null },
+    grant(MIA, 'manage', '10.1.0.0/16'),
+    grant(MAX, 'allocate', '10.1.0.0/16'),
+    grant(MIA, 'manage', cidrScope('10.1.0.0/16', 2), { addressesMax: 2 }),
+  )
+  const move = { type: 'network.move', id: 2, ...any, vrf: 'lab' } as const
+  for (let count = 0; count < 3; count++) t.equal(max.tries(allocate(2)), 'ok')
+  t.match(mia.tries(move), /addresses_max/)
+  world.result(release(1))
+  t.equal(mia.tries(move), 'ok')
+})
+
 t.test('a VLAN is linked with view on its pool, and renumbered only with its networks', async t => {
   const { world, mia, max } = planned(
     vlans,

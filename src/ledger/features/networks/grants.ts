@@ -28,7 +28,11 @@ import { ofWirePlace, parseWirePlace } from '../../core/dhcp/wire-touches.js'
 import type { SubnetFacet } from '../../core/entities.js'
 import { READS_MAX, readsSpent, spendReads } from '../../core/read-budget.js'
 import type { VrfCidr } from '../../core/vrf-cidr.js'
-import { PROMISE_VERSION, WISH_VERSION } from '../../declarations/command-versions.js'
+import {
+  MOVE_QUOTA_VERSION,
+  PROMISE_VERSION,
+  WISH_VERSION,
+} from '../../declarations/command-versions.js'
 import type { CustomFieldChanges, CustomFields } from '../../declarations/image.js'
 import { formatCidr, parseCidr } from '../../space/address/cidr-text.js'
 import { type Cidr, networkRange, rangeContains, rangeSize } from '../../space/address/range.js'
@@ -150,19 +154,31 @@ export function ofMove(context: GrantCheckContext, { id, vrf }: Command<'network
       const tree = subtreeOf(node)
       const leaving = withContents(context, tree)
       if (vrfId === network.vrfId) return [leaving]
-      const adds = () =>
-        context.state.holdings.count(network.vrfId, network).get(context.rights.userId) ?? 0n
       const what = () => `${formatCidr(network)} in the VRF ${vrf}`
       const arriving = joined(leaving, occupying(context, { vrfId, cidr: network }))
+      const places = arriving.places.slice(leaving.places.length)
       return [
         leaving,
-        { ...arriving, places: arriving.places.slice(leaving.places.length), what, adds },
+        ...movedAddresses(context, network).map(added => ({ ...arriving, places, what, ...added })),
         ...tree.flatMap(({ network: cidr }) =>
           wishedWire(context, { vrfId, cidr }, cidr.subnet?.customFields),
         ),
       ]
     }),
   )
+}
+
+/** The addresses that a move adds to the other VRF, for the caller and for each other user who has some. */
+function movedAddresses(
+  { state, rights, version }: GrantCheckContext,
+  network: NetworkNode['network'],
+): Pick<Touch, 'holderId' | 'adds'>[] {
+  const totals = state.holdings.count(network.vrfId, network)
+  const holderIds = new Set([
+    rights.userId,
+    ...(version >= MOVE_QUOTA_VERSION ? totals.keys() : []),
+  ])
+  return [...holderIds].map(holderId => ({ holderId, adds: () => totals.get(holderId) ?? 0n }))
 }
 
 /**
