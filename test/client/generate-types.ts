@@ -5,12 +5,14 @@ import { createRequire } from 'node:module'
 
 import { EXACT_SUFFIX, LARGE_COUNT } from '../../src/http/answer/large-counts.js'
 import type { OpenApiDocument, OpenApiOperation } from '../../src/http/operations/openapi.js'
+import { NEVER_SENT } from '../../src/http/operations/response-alternatives.js'
 import { projectRoot } from '../support/processes.js'
 
 type Schema = {
   readonly $ref?: string
   readonly type?: string | readonly string[]
   readonly [LARGE_COUNT]?: true
+  readonly [NEVER_SENT]?: true
   readonly const?: unknown
   readonly enum?: readonly unknown[]
   readonly anyOf?: readonly Schema[]
@@ -132,7 +134,8 @@ function namedType(type: string, schema: Schema): string {
 }
 
 function objectType(schema: Schema): string {
-  const properties = Object.entries(schema.properties ?? {})
+  // A field that is never sent would keep `'id' in answer` from narrowing a union.
+  const properties = Object.entries(schema.properties ?? {}).filter(([, one]) => !one[NEVER_SENT])
   // The client drops these, as its counts are exact.
   const texts = properties.flatMap(([name, one]) => (one[LARGE_COUNT] ? name + EXACT_SUFFIX : []))
   const kept = properties.filter(([name]) => !texts.includes(name))

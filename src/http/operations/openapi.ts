@@ -14,6 +14,7 @@ import {
   supportsIfNoneMatch,
 } from './header-rules.js'
 import { type Json, type Schemas, schemaOrReference } from './published-schema.js'
+import { declareUsualFields, successAlternatives } from './response-alternatives.js'
 
 export type { Json }
 
@@ -169,7 +170,9 @@ function operationOf(
       ...responseOf(note, schemas),
       ...(status.startsWith('2') ? linksOf(route) : {}),
     }
-  if (surface.givesWarnings && route.method !== 'GET') addWarnings(responses, schemas)
+  const alternatives = successAlternatives(responses, schemas)
+  if (surface.givesWarnings && route.method !== 'GET') addWarnings(alternatives, schemas)
+  declareUsualFields(alternatives)
   if (supportsIfNoneMatch(route))
     responses['304'] = { description: 'Unchanged since the ETag in If-None-Match.' }
   for (const [status, response] of Object.entries(responses))
@@ -214,15 +217,11 @@ export function resolveResponse(
 }
 
 /** Any write may warn, so no view declares the field itself. */
-function addWarnings(responses: { [status: string]: OpenApiResponse }, schemas: Schemas): void {
-  const addTo = (given: Json | undefined): void => {
-    const schema = given?.$ref ? schemas[String(given.$ref).split('/').at(-1) ?? ''] : given
-    for (const choice of (schema?.anyOf ?? schema?.oneOf ?? []) as Json[]) addTo(choice)
-    const properties = schema?.properties as Json | undefined
+function addWarnings(alternatives: readonly Json[], schemas: Schemas): void {
+  for (const schema of alternatives) {
+    const properties = schema.properties as Json | undefined
     if (properties !== undefined) properties.warnings ??= schemaOrReference(warningsSchema, schemas)
   }
-  for (const [status, { content }] of Object.entries(responses))
-    if (status.startsWith('2')) addTo(content?.['application/json']?.schema as Json | undefined)
 }
 
 function requestBodyOf(route: Route, schemas: Schemas, examples: Examples) {
