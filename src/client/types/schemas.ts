@@ -654,6 +654,11 @@ export type CreateNetworkStep = {
   readonly all_usable?: boolean | undefined
   readonly parents?: ReadonlyArray<string> | undefined
   readonly network_filter?: NetworkFilter | undefined
+  readonly tenant?: string | null | undefined
+  readonly site?: string | null | undefined
+  readonly role?: string | null | undefined
+  readonly status?: string | null | undefined
+  readonly gateway_name?: string | null | undefined
 }
 
 export type CreatePoolStep = {
@@ -3467,6 +3472,7 @@ export type ReserveStepOrReference = {
   readonly description?: string | null | undefined
   readonly tags?: ReadonlyArray<string> | null | undefined
   readonly custom_fields?: { readonly [name: string]: string | number | boolean | null } | undefined
+  readonly ttl_hours?: number | null | undefined
 }
 
 export type Resize = {
@@ -4152,6 +4158,11 @@ export type UpdateNetworkStep = {
   readonly vlan?: string | null | undefined
   readonly custom_fields?: { readonly [name: string]: string | number | boolean | null } | undefined
   readonly all_usable?: boolean | undefined
+  readonly tenant?: string | null | undefined
+  readonly site?: string | null | undefined
+  readonly role?: string | null | undefined
+  readonly status?: string | null | undefined
+  readonly gateway_name?: string | null | undefined
 }
 
 export type UpdateRangeStep = {

@@ -105,41 +105,41 @@ const gatewayName = Type.Optional(
   }),
 )
 
-/** The fields that a step of a transaction takes too. There, tags and further steps do what the others do. */
-export const NewNetworkStep = Type.Object({
-  cidr: Type.Optional(
-    Type.String({
-      minLength: 1,
-      maxLength: 64,
-      description: 'Host bits are cleared. Either cidr, or parent and prefix_length.',
-    }),
-  ),
-  parent: Type.Optional(idSchema('net-123')),
-  prefix_length: Type.Optional(prefixLength),
-  ...holderInput,
-  vrf: Type.Optional(name),
-  description: Type.Optional(description),
-  tags: Type.Optional(tags),
-  hold_hours: Type.Optional(holdHours),
-  ...subnetFields,
-  parents: Type.Optional(networkIds),
-  network_filter: Type.Optional(NetworkFilterBody),
-})
-
 export const NewNetwork = Type.Object(
-  { ...NewNetworkStep.properties, ...labelFields, gateway_name: gatewayName, ...dryRunField },
+  {
+    cidr: Type.Optional(
+      Type.String({
+        minLength: 1,
+        maxLength: 64,
+        description: 'Host bits are cleared. Either cidr, or parent and prefix_length.',
+      }),
+    ),
+    parent: Type.Optional(idSchema('net-123')),
+    prefix_length: Type.Optional(prefixLength),
+    ...holderInput,
+    vrf: Type.Optional(name),
+    description: Type.Optional(description),
+    tags: Type.Optional(tags),
+    hold_hours: Type.Optional(holdHours),
+    ...subnetFields,
+    parents: Type.Optional(networkIds),
+    network_filter: Type.Optional(NetworkFilterBody),
+    ...labelFields,
+    gateway_name: gatewayName,
+    ...dryRunField,
+  },
   { title: 'NewNetwork', ...noExtraFields },
 )
 
-export const networkChanges = {
-  description: Type.Optional(description),
-  tags: Type.Optional(tags),
-  hold_hours: Type.Optional(holdHours),
-  ...subnetFields,
-}
-
 export const NetworkPatch = Type.Object(
-  { ...networkChanges, ...labelFields, gateway_name: gatewayName },
+  {
+    description: Type.Optional(description),
+    tags: Type.Optional(tags),
+    hold_hours: Type.Optional(holdHours),
+    ...subnetFields,
+    ...labelFields,
+    gateway_name: gatewayName,
+  },
   { title: 'NetworkPatch', minProperties: 1, ...noExtraFields },
 )
 

@@ -68,12 +68,13 @@ export async function submitForHosts(
   call: Call,
   command: Parameters<typeof submit>[1],
   body: unknown,
+  part = 0,
 ): Promise<CommandResult> {
   const steps = 'steps' in command ? command.steps : [command]
   // Afterwards, the two addresses may no longer be one host.
   const warnings = otherFamilyWarnings(call, steps as readonly TransactionStep[])
   // A dry run leaves `submit` by throwing, and needs these warnings too, after those of the ledger.
-  return submit(call, command, body).finally(() => call.access.warn(warnings))
+  return submit(call, command, body, part).finally(() => call.access.warn(warnings))
 }
 
 function otherFamilyWarnings(call: Call, steps: readonly TransactionStep[]): Warning[] {

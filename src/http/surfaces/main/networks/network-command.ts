@@ -53,11 +53,10 @@ export function networkCommand<Ref extends StepReference>(
   }
 }
 
+export type NewNetworkCommand = Extract<TransactionStep, { type: 'network.create' }>
+
 /** While the cluster is being upgraded, gateway, VLAN number and the like are set by a second step. */
-export function forClusterVersion(
-  command: Command<'network.create'>,
-  version: number,
-): TransactionStep[] {
+export function forClusterVersion(command: NewNetworkCommand, version: number): TransactionStep[] {
   const { subnet: set, ...bare } = command
   if (version >= MODEL_VERSION || set === undefined) return [command]
   const edit = { type: 'subnet.update', id: { step: 0 }, ifRevision: null, set } as const

@@ -4,11 +4,13 @@ import {
   type Address,
   type Cidr,
   type Command,
+  formatAddress,
   GATEWAY_OF_STEP,
   gatewayAtEnd,
   isGatewayEnd,
   type Network,
   parseCidr,
+  type StepReference,
   type TransactionStep,
 } from '../../../../ledger/index.js'
 import { isFailure } from '../../../../lib/index.js'
@@ -17,6 +19,8 @@ import {
   gatewayNameSteps,
   namingStep,
   planAndRetry,
+  type Reads,
+  ServiceRefused,
 } from '../../../../service/index.js'
 import { requireStepPermissions } from '../../../access/authorize.js'
 import type { Call } from '../../../call.js'
@@ -26,11 +30,15 @@ import { expectNetwork, submit, throwWithoutStep } from '../../../commands/submi
 import { requireAddress } from '../addresses/allocation-command.js'
 import { unlinkedVlanWarnings } from '../pools/vlans.js'
 import type { NetworkPatch, NewNetwork } from '../schemas.js'
-import { forClusterVersion, networkUpdateCommand } from './network-command.js'
+import {
+  forClusterVersion,
+  type NewNetworkCommand,
+  networkUpdateCommand,
+} from './network-command.js'
 import { hasLabels, tagsWithLabels } from './network-labels.js'
 
 /** How often a patch is planned again, if the network changes between reading and writing it. */
-const RETRIES_MAX = 4
+export const RETRIES_MAX = 4
 
 type Written = {
   readonly network: Network
@@ -46,29 +54,45 @@ export async function submitNewNetwork(
   command: Command<'network.create'>,
   body: NewNetwork,
 ): Promise<Written> {
-  return submitSteps(call, await newNetworkSteps(call, command, body), body)
+  if (body.gateway_name) await call.awaitLinearizableRead()
+  return submitSteps(call, newNetworkSteps(call.view.reads, command, body), body)
 }
 
-/** @throws ApiError 400, ServiceRefused, GatewayError */
-async function newNetworkSteps(
-  call: Call,
-  command: Command<'network.create'>,
-  body: NewNetwork,
-): Promise<TransactionStep[]> {
-  const steps = forClusterVersion(command, call.view.reads.cluster()?.commandVersion ?? 1)
+/**
+ * The command, and the steps that follow it, which refer to it as step 0.
+ * @param reads must be linearizable if the body names the gateway
+ * @throws ApiError 400, ServiceRefused, GatewayError
+ */
+export function newNetworkSteps(
+  reads: Reads,
+  command: NewNetworkCommand,
+  body: Pick<NewNetwork, 'gateway' | 'gateway_name'>,
+): TransactionStep[] {
+  const steps = forClusterVersion(command, reads.cluster()?.commandVersion ?? 1)
   if (!body.gateway_name) return steps
   const { place, vrf, allUsable = false } = command
-  // Only the ledger knows which block of the parent it takes, and nothing has an address in it yet.
-  if ('parentId' in place && isGatewayEnd(body.gateway))
+  const cidrText = 'cidr' in place && typeof place.cidr === 'string' ? place.cidr : null
+  // Only the ledger knows which block it takes, and nothing has an address in it yet.
+  if (cidrText === null && isGatewayEnd(body.gateway))
     return [...steps, namingStep({ step: 0 }, GATEWAY_OF_STEP, body.gateway_name)]
-  const { reads } = await call.awaitLinearizableRead()
-  const cidr = 'cidr' in place ? parseCidr(place.cidr) : null
+  const cidr = cidrText === null ? null : parseCidr(cidrText)
   const gateway = addressOf(body, cidr === null || isFailure(cidr) ? null : { ...cidr, allUsable })
-  const vrfId = 'parentId' in place ? reads.network(place.parentId)?.vrfId : reads.vrfNamed(vrf)?.id
+  const vrfId = 'parentId' in place ? vrfIdOf(place.parentId, reads) : reads.vrfNamed(vrf)?.id
   const wanted = { networkId: { step: 0 }, gateway, name: body.gateway_name }
-  // Without a parent or VRF, the first step is refused.
-  const naming = vrfId === undefined ? [] : gatewayNameSteps(null, { ...wanted, vrfId }, reads)
-  return [...steps, ...naming]
+  if (vrfId !== undefined) return [...steps, ...gatewayNameSteps(null, { ...wanted, vrfId }, reads)]
+  // The parent may be the result of an earlier step. If the parent or the VRF does not exist, the first step is refused.
+  if (gateway === null) throw new ServiceRefused({ code: 'no-gateway-to-name', name: wanted.name })
+  const ip = formatAddress(gateway.family, gateway.value)
+  return [...steps, namingStep(wanted.networkId, ip, wanted.name)]
+}
+
+function vrfIdOf(parent: number | StepReference, reads: Reads): number | undefined {
+  return typeof parent === 'number' ? reads.network(parent)?.vrfId : undefined
+}
+
+/** Such a patch is planned from the network's current state. */
+export function needsNetwork(body: NetworkPatch): boolean {
+  return hasLabels(body) || body.gateway_name !== undefined
 }
 
 export async function submitNetworkPatch(
@@ -76,14 +100,18 @@ export async function submitNetworkPatch(
   { id, ifRevision }: { readonly id: number; readonly ifRevision: number | null },
   body: NetworkPatch,
 ): Promise<Written> {
-  const needsNetwork = hasLabels(body) || body.gateway_name !== undefined
   const dropped = await readDroppedLabels(call, [{ id, set: body }])
   const written = await planAndRetry({
     retriesMax: ifRevision === null ? RETRIES_MAX : 0,
     plan: async part => {
-      const network = needsNetwork ? (await call.awaitLinearizableRead()).reads.network(id) : null
+      const network = needsNetwork(body)
+        ? (await call.awaitLinearizableRead()).reads.network(id)
+        : null
       if (network === null) return { steps: [networkUpdateCommand(id, ifRevision, body)], part: 0 }
-      return { steps: patchSteps(call, network, ifRevision ?? network.revision, body), part }
+      return {
+        steps: patchSteps(call.view.reads, network, ifRevision ?? network.revision, body),
+        part,
+      }
     },
     submit: ({ steps, part }) => submitSteps(call, steps, body, part),
   })
@@ -91,10 +119,11 @@ export async function submitNetworkPatch(
   return written
 }
 
-function patchSteps(
-  { view: { reads } }: Call,
+/** The update, and the steps that name the gateway. @throws ApiError 400, ServiceRefused, GatewayError */
+export function patchSteps(
+  reads: Reads,
   network: Network,
-  ifRevision: number,
+  ifRevision: number | null,
   body: NetworkPatch,
 ): TransactionStep[] {
   const { id, vrfId, family, subnet } = network
@@ -133,12 +162,20 @@ async function submitSteps(
   const results = result.type === 'transaction' ? result.results : [result]
   const allocated = results[steps.findIndex(({ type }) => type === 'allocation.create')]
   const network = expectNetwork(results.findLast(({ type }) => type === 'network') ?? result)
-  if (body.vlan_id && body.vlan === undefined)
-    call.access.warn(unlinkedVlanWarnings(network, body.vlan_id, call.view.reads))
+  warnOfUnlinkedVlan(call, network, body)
   return {
     network,
     headers,
     allocatedId: allocated?.type === 'allocation' ? allocated.allocation.id : null,
     repeated: results.some(isRepeated),
   }
+}
+
+export function warnOfUnlinkedVlan(
+  call: Call,
+  network: Network,
+  body: Pick<NetworkPatch, 'vlan' | 'vlan_id'>,
+): void {
+  if (body.vlan_id && body.vlan === undefined)
+    call.access.warn(unlinkedVlanWarnings(network, body.vlan_id, call.view.reads))
 }

@@ -1,7 +1,13 @@
 // Transaction step schemas: the bodies of the standalone endpoints, extended with references to earlier steps.
 import { type Static, type TProperties, type TSchema, Type } from '@sinclair/typebox'
 import { BULK_STEPS_MAX } from '../../../../ledger/index.js'
-import { idSchema, noExtraFields, poolName, revision } from '../../../answer/schema-parts.js'
+import {
+  idSchema,
+  noExtraFields,
+  poolName,
+  revision,
+  ttlHours,
+} from '../../../answer/schema-parts.js'
 import { ERROR_CLAUSE } from '../../../request/validation.js'
 import { Block, BlockRelease, IpPool, NewBlock, NewIpPool } from '../../../resources/ip-pools.js'
 import { NewRange, Range, RangePatch } from '../addresses/range-view.js'
@@ -17,13 +23,13 @@ import {
   NewNumberPool,
   NumberClaim,
   NumberPool,
-  numberValue,
+  NumberRelease,
 } from '../pools/number-schemas.js'
 import {
   MoveStep,
+  NetworkPatch,
   NewAllocation,
-  NewNetworkStep,
-  networkChanges,
+  NewNetwork,
   Release,
   RenewStep,
   RestoreStep,
@@ -53,7 +59,12 @@ const networkId = orStep(idSchema('net-123'), "a network's id")
 const cidr = orStep(Type.String({ minLength: 1, maxLength: 64 }), 'a CIDR')
 const pool = orStep(poolName, "a pool's name")
 
-const { cidr: _cidr, parent: _parent, ...otherNetworkFields } = NewNetworkStep.properties
+const {
+  cidr: _cidr,
+  parent: _parent,
+  dry_run: _dryRun,
+  ...otherNetworkFields
+} = NewNetwork.properties
 const { network_id: _networkId, ...otherAllocationFields } = NewAllocation.properties
 const { cidr: _poolCidr, pool_type: poolType, ...otherPoolFields } = NewIpPool.properties
 
@@ -91,9 +102,13 @@ const steps = {
   move: MoveStep,
   update_network: step('UpdateNetworkStep', {
     ...target('net-123'),
-    ...networkChanges,
+    ...NetworkPatch.properties,
   }),
-  reserve: step('ReserveStepOrReference', { ...ReserveStep.properties, network_id: networkId }),
+  reserve: step('ReserveStepOrReference', {
+    ...ReserveStep.properties,
+    network_id: networkId,
+    ttl_hours: Type.Optional(ttlHours),
+  }),
   update_reservation: step('UpdateReservationStep', {
     ...target('reservation-12'),
     ...ReservationPatch.properties,
@@ -111,16 +126,13 @@ const steps = {
     ...BlockRelease.properties,
     revision: Type.Optional(revision),
   }),
-  release_number: step('ReleaseNumberStep', {
-    pool: poolName,
-    value: numberValue,
-    revision: Type.Optional(revision),
-  }),
+  release_number: step('ReleaseNumberStep', { pool: poolName, ...NumberRelease.properties }),
 }
 
 type Steps = typeof steps
 export type StepKind = keyof Steps
 export type StepBody<Kind extends StepKind> = Static<Steps[Kind]>
+export type Step = { readonly [Kind in StepKind]?: StepBody<Kind> }
 
 const optionalSteps = Object.fromEntries(
   Object.entries(steps).map(([kind, body]) => [kind, Type.Optional(body as TSchema)]),

@@ -1,7 +1,9 @@
 // Maps each transaction step to its state machine command. A `StepReference`
 // stands for the result of an earlier step.
 import type { StepReference, TransactionStep } from '../../../../ledger/index.js'
-import { invalidValueError } from '../../../answer/api-error.js'
+import type { Reads } from '../../../../service/index.js'
+import { ApiError, invalidValueError } from '../../../answer/api-error.js'
+import { ttlMs } from '../../../answer/timestamps.js'
 import {
   allocateNumberCommand,
   createNumberPoolCommand,
@@ -16,6 +18,7 @@ import { requireId } from '../../../request/ids.js'
 import {
   allocationCommand,
   moveCommand,
+  refuseFields,
   releaseCommand,
   renewCommand,
   restoreCommand,
@@ -27,8 +30,8 @@ import {
   reserveCommand,
   unreserveCommand,
 } from '../addresses/reservation-view.js'
-import { networkCommand, networkUpdateCommand } from '../networks/network-command.js'
-import type { StepBody, StepKind } from './transaction-schemas.js'
+import { NetworkSteps } from './network-steps.js'
+import type { Step, StepBody, StepKind } from './transaction-schemas.js'
 
 /** @param prefix prepended to field names in errors, e.g. 'steps[3].allocate.' @throws ApiError 400, 404 */
 type StepRule<Kind extends StepKind> = (
@@ -37,8 +40,10 @@ type StepRule<Kind extends StepKind> = (
   nowMs: number,
 ) => TransactionStep
 
-const rules: { readonly [Kind in StepKind]: StepRule<Kind> } = {
-  create_network: (body, prefix) => networkCommand<StepReference>(body, prefix),
+/** The kinds of step that are always one command. */
+type PlainKind = Exclude<StepKind, 'create_network' | 'update_network'>
+
+const rules: { readonly [Kind in PlainKind]: StepRule<Kind> } = {
   create_pool: createPoolStep,
   create_number_pool: body => createNumberPoolCommand(body.kind, body),
   allocate: (body, prefix) => allocationCommand<StepReference>(body, prefix),
@@ -49,9 +54,7 @@ const rules: { readonly [Kind in StepKind]: StepRule<Kind> } = {
   renew: body => renewCommand(body, body.revision ?? null),
   update: body => updateCommand(body.id, body.revision ?? null, body),
   move: (body, prefix) => moveCommand(body, body.revision ?? null, prefix),
-  update_network: ({ id, revision = null, ...body }) =>
-    networkUpdateCommand(requireId('Network', id), revision, body),
-  reserve: (body, prefix, nowMs) => reserveCommand<StepReference>(body, { nowMs, prefix }),
+  reserve: reserveStep,
   update_reservation: ({ id, revision: ifRevision = null, ...body }, prefix, nowMs) =>
     reservationUpdateCommand({ id, ifRevision }, body, { nowMs, prefix }),
   unreserve: unreserveCommand,
@@ -93,17 +96,46 @@ function createPoolStep(body: StepBody<'create_pool'>, prefix: string): Transact
   return createPoolCommand(body, cidr)
 }
 
-/** @param step already validated to have exactly one key @throws ApiError 400, 404 */
-export function planStep(
-  step: { readonly [kind: string]: unknown },
-  index: number,
+function reserveStep(
+  { ttl_hours: hours, ...body }: StepBody<'reserve'>,
+  prefix: string,
   nowMs: number,
 ): TransactionStep {
-  const [[kind, body] = ['', null]] = Object.entries(step)
-  const buildCommand = rules[kind as StepKind] as (
-    body: unknown,
-    prefix: string,
-    nowMs: number,
-  ) => TransactionStep
-  return buildCommand(body, `steps[${index}].${kind}.`, nowMs)
+  const command = reserveCommand<StepReference>(body, { nowMs, prefix })
+  if (hours === undefined) return command
+  refuseFields(body, ['until'], prefix, 'it cannot be combined with ttl_hours')
+  const lifetimeMs = ttlMs(hours)
+  return { ...command, expiresMs: lifetimeMs === null ? null : nowMs + lifetimeMs }
+}
+
+/**
+ * @param steps each already validated to have exactly one key
+ * @returns the commands of each step, its own command first
+ * @throws ApiError 400, 404 with the step's index in its `step` field; GatewayError
+ */
+export function planSteps(
+  steps: readonly Step[],
+  reads: Reads,
+  nowMs: number,
+): TransactionStep[][] {
+  const networks = new NetworkSteps(steps, reads)
+  const planned: TransactionStep[][] = []
+  const plan = (step: Step, prefix: string): TransactionStep[] => {
+    if (step.create_network) return networks.create(step.create_network, prefix)
+    if (step.update_network) return networks.update(step.update_network, prefix, planned)
+    const [[kind, body] = ['', null]] = Object.entries(step)
+    // The cast is safe because the type of `rules` pairs each kind with its body.
+    const rule = rules[kind as PlainKind] as StepRule<PlainKind>
+    return [rule(body as StepBody<PlainKind>, prefix, nowMs)]
+  }
+  for (const [index, step] of steps.entries()) {
+    try {
+      planned.push(plan(step, `steps[${index}].${Object.keys(step)[0]}.`))
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error
+      const { status, reason, message, fields } = error
+      throw new ApiError(status, reason, message, { ...fields, step: index })
+    }
+  }
+  return planned
 }

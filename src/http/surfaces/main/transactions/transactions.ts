@@ -1,12 +1,13 @@
 // POST /api/v1/transactions: applies steps of any kind atomically, in one log entry.
 
-import { permissionOfStep, type Result, type TransactionStep } from '../../../../ledger/index.js'
-import { expectResult } from '../../../../service/index.js'
+import { permissionOfStep, type Result } from '../../../../ledger/index.js'
+import { expectResult, planAndRetry, Refused } from '../../../../service/index.js'
 import { requireStepPermissions } from '../../../access/authorize.js'
-import { ApiError } from '../../../answer/api-error.js'
 import type { Call } from '../../../call.js'
 import { readDroppedLabels } from '../../../commands/dropped-labels.js'
 import { isRepeated } from '../../../commands/holder-fields.js'
+import { type CommandResult, expectNetwork } from '../../../commands/submit.js'
+import { requireId } from '../../../request/ids.js'
 import { Block, IpPool } from '../../../resources/ip-pools.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { networkJson } from '../addresses/lookups.js'
@@ -14,11 +15,13 @@ import { submitForHosts } from '../addresses/other-family.js'
 import { Range } from '../addresses/range-view.js'
 import { Reservation } from '../addresses/reservation-view.js'
 import { recordJson, Zone } from '../dns/zone-views.js'
+import { needsNetwork, RETRIES_MAX, warnOfUnlinkedVlan } from '../networks/network-writes.js'
 import { NumberClaim, NumberPool } from '../pools/number-schemas.js'
-import { ErrorBody } from '../schemas.js'
+import { ErrorBody, type NetworkPatch } from '../schemas.js'
 import * as views from '../views.js'
-import { Transaction, TransactionResult } from './transaction-schemas.js'
-import { planStep } from './transaction-steps.js'
+import { TransactionPlan } from './transaction-plan.js'
+import { type Step, type StepBody, Transaction, TransactionResult } from './transaction-schemas.js'
+import { planSteps } from './transaction-steps.js'
 
 const transact = defineRoute({
   method: 'POST',
@@ -27,7 +30,7 @@ const transact = defineRoute({
   tag: 'Transactions',
   summary: 'Create, allocate and release in one atomic transaction',
   description:
-    'Each step takes the same body as its own endpoint. In place of a network, range, allocation, pool or block CIDR, {"step": n} refers to an earlier step\'s result. If a step is refused, the response has its status, and `step` identifies it. The token needs each step\'s permission: update (to create), allocate or release.',
+    'Each step takes the same fields as its own endpoint, except that `reserve` and `unreserve` name one address by `network_id` and `ip`. In place of a network, range, allocation, pool or block CIDR, {"step": n} refers to an earlier step\'s result. If a step is refused, the response has its status, and `step` identifies it. The token needs each step\'s permission: update (to create), allocate or release.',
   permission: 'read',
   previewable: true,
   scoped: true,
@@ -47,13 +50,15 @@ const transact = defineRoute({
     412: { description: 'The revision in the request is out of date.', schema: ErrorBody },
   },
   handle: async (call, { body }) => {
-    const steps = body.steps.map((step, index) => planStepWithIndex(step, index, call.app.nowMs()))
-    await requireStepPermissions(call, steps)
-    call.access.warn(await readDroppedLabels(call, steps.flatMap(networkEditOf)))
-    const { result, headers } = await submitForHosts(call, { type: 'transaction', steps }, body)
-    const { results } = expectResult(result, 'transaction')
+    const steps: readonly Step[] = body.steps
+    const { plan, result, headers } = await submitSteps(call, steps, body)
+    const results = plan.resultsOfSteps(expectResult(result, 'transaction').results)
+    for (const [index, stepResult] of results.entries()) {
+      const fields = steps[index]?.create_network ?? steps[index]?.update_network
+      if (fields) warnOfUnlinkedVlan(call, expectNetwork(stepResult), fields)
+    }
     const rendered = results.map(stepResult => presentResult(call, stepResult))
-    const isNothingNew = steps.every(
+    const isNothingNew = plan.ownCommands.every(
       (step, index) => permissionOfStep(step) === 'release' || isRepeated(results[index] ?? result),
     )
     return {
@@ -64,24 +69,43 @@ const transact = defineRoute({
   },
 })
 
-function networkEditOf(step: TransactionStep) {
-  const isEdit = step.type === 'network.update' || step.type === 'subnet.update'
-  return isEdit && typeof step.id === 'number' ? [{ id: step.id, set: step.set }] : []
+/** Plans the steps again if a network changes between reading and writing it. @throws ApiError, Refused, GatewayError */
+async function submitSteps(
+  call: Call,
+  steps: readonly Step[],
+  body: unknown,
+): Promise<CommandResult & { readonly plan: TransactionPlan }> {
+  const patches = steps.flatMap(step => step.update_network ?? [])
+  const readsNetworks = patches.some(needsNetwork)
+  const readsState = readsNetworks || steps.some(step => step.create_network?.gateway_name)
+  const mayBeOutdated = readsNetworks && patches.some(({ revision }) => revision === undefined)
+  return planAndRetry({
+    retriesMax: mayBeOutdated ? RETRIES_MAX : 0,
+    plan: async part => {
+      if (readsState) await call.awaitLinearizableRead()
+      const plan = new TransactionPlan(planSteps(steps, call.view.reads, call.app.nowMs()))
+      await requireStepPermissions(call, plan.commands)
+      if (part === 0) call.access.warn(await readDroppedLabels(call, mergedByNetwork(patches)))
+      return { plan, part }
+    },
+    submit: async ({ plan, part }) => {
+      const command = { type: 'transaction', steps: plan.commands } as const
+      try {
+        return { plan, ...(await submitForHosts(call, command, body, part)) }
+      } catch (error) {
+        throw error instanceof Refused ? plan.renumbered(error) : error
+      }
+    },
+  })
 }
 
-/** Like `planStep`, but an error carries the step's index in its `step` field. @throws ApiError 400, 404 */
-function planStepWithIndex(
-  step: { readonly [kind: string]: unknown },
-  index: number,
-  nowMs: number,
-): TransactionStep {
-  try {
-    return planStep(step, index, nowMs)
-  } catch (error) {
-    if (!(error instanceof ApiError)) throw error
-    const { status, reason, message, fields } = error
-    throw new ApiError(status, reason, message, { ...fields, step: index })
+function mergedByNetwork(patches: readonly StepBody<'update_network'>[]) {
+  const merged = new Map<number, NetworkPatch>()
+  for (const patch of patches) {
+    const id = requireId('Network', patch.id)
+    merged.set(id, { ...merged.get(id), ...patch })
   }
+  return Array.from(merged, ([id, set]) => ({ id, set }))
 }
 
 /** Renders a step's result the way its standalone endpoint would. */
