@@ -4,6 +4,7 @@ import type { Schemas } from '../../src/http/operations/published-schema.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { t } from '../support/tap.js'
 import { Harness, startHarness } from './harness.js'
+import { startOffice } from './subnet/office.js'
 
 const PATH = '/api/v1/transactions'
 const NETWORKS = '/api/v1/networks'
@@ -38,7 +39,7 @@ const BY_ADDRESS =
 /** The deliberate differences, each with its reason. */
 const exceptions = {
   'create_network.dry_run': 'Only a whole transaction can be previewed, with the /dry-run prefix.',
-  'update_network.vrf': 'It qualifies a CIDR in the path, and a step names its network by id.',
+  'update_network.vrf': 'This query parameter qualifies a CIDR, and the transaction has it too.',
   'reserve.cidr': BY_ADDRESS,
   'reserve.vrf': BY_ADDRESS,
   'reserve.reason': 'The step was released with a higher limit, 1,000 characters.',
@@ -160,7 +161,7 @@ t.test('an edit builds on the earlier steps', async t => {
     { allocate: { network_id: 'net-1' } },
     { create_network: { parent: 'net-1', prefix_length: 24 } },
     edit({ tags: ['a'] }),
-    edit({ site: 'bonn' }),
+    edit({ site: 'bonn', id: '10.0.0.0/16' }),
     edit({ role: 'lan', gateway_name: 'router' }),
   )
   t.has(json.results?.at(-1), { site: 'bonn', role: 'lan', gateway_name: 'router' })
@@ -198,4 +199,25 @@ t.test('a reservation takes ttl_hours or until', async t => {
   t.has(both.json, { code: 400, field: 'steps[0].reserve.until' })
   const [made] = (await transact(harness, { reserve })).json.results
   t.equal(Math.round((Date.parse(made.expires_at) - Date.parse(made.created_at)) / 60_000), 120)
+})
+
+t.test('a narrowed token may do in a step what it may do in a request', async t => {
+  const office = await startOffice(t, { auth: 'required' })
+  const admin = await office.token('admin')
+  for (const cidr of ['10.0.0.0/24', '10.1.0.0/24'])
+    await office.callWithToken(admin, 'POST', NETWORKS, { cidr, gateway: 'first' })
+  const statuses: number[] = []
+  for (const level of ['allocate', 'manage']) {
+    const narrowing = { description: level, scopes: [{ cidr: '10.0.0.0/24' }], level }
+    const { token } = (await office.callWithToken(admin, 'POST', '/api/v1/tokens', narrowing)).json
+    for (const id of ['net-1', 'net-2']) {
+      const steps = [{ update_network: { id, role: 'lan', gateway_name: 'step' } }]
+      const step = await office.callWithToken(token, 'POST', PATH, { steps })
+      const body = { role: 'wan', gateway_name: 'request' }
+      const { status } = await office.callWithToken(token, 'PATCH', `${NETWORKS}/${id}`, body)
+      t.equal(step.status, status === 200 ? 201 : status, `${level} on ${id}`)
+      statuses.push(status)
+    }
+  }
+  t.same(new Set(statuses), new Set([200, 403, 404]))
 })

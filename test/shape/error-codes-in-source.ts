@@ -55,7 +55,7 @@ const readers: { readonly [path: string]: readonly Reader[] } = {
   'surfaces/main/imports/imports.ts': [
     () => codesIn(textsIn('src/import', 'refusal.ts').get('refusal.ts') ?? '', /\| '(.+)'/g, 422),
   ],
-  'surfaces/main/transactions/transactions.ts': [passesOn],
+  'surfaces/main/transactions/transaction-steps.ts': [passesOn],
   'surfaces/region/lookup.ts': [text => codesIn(text, /^ {2}(\w+): '\w+',$/gm, 404, '-not-found')],
   'surfaces/netbox/refusal-errors.ts': [passesOn],
   'surfaces/subnet/addresses/ips-writes.ts': [
