@@ -122,6 +122,12 @@ export * from './features/catalogue/outcomes.js'
 export * from './features/catalogue/rows.js'
 export { checkMailHost } from './features/catalogue/settings.js'
 export { mayRelabel, SITE_NOT_MANAGED } from './features/catalogue/site-rename.js'
+export {
+  subsetOfNetwork,
+  subsetOfNumber,
+  subsetOfTag,
+  type TagSubset,
+} from './features/catalogue/tag-subsets.js'
 export type { TaggableKind, TagUsesView } from './features/catalogue/tag-uses.js'
 export { taggableKinds, tagsIn } from './features/catalogue/tag-uses.js'
 export * from './features/clock/commands.js'

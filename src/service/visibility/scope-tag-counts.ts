@@ -1,10 +1,15 @@
 // Counts the tags on what a confined caller sees, by a walk through the scope. The ledger keeps the counts of each
 // network's allocations, so those are not read.
 import {
+  type Allocation,
   cidrContains,
   type Network,
   numberKinds,
+  subsetOfNetwork,
+  subsetOfNumber,
+  subsetOfTag,
   type TaggableKind,
+  type TagSubset,
   type Vrf,
 } from '../../ledger/index.js'
 import { valueAt } from '../../lib/index.js'
@@ -15,7 +20,7 @@ import { occupantsOutside } from './plan.js'
 import type { Visibility } from './visibility.js'
 
 export class ScopeTagCounts {
-  readonly #uses = new Map<string, Map<TaggableKind, number>>()
+  readonly #uses = new Map<string, Map<TaggableKind | TagSubset, number>>()
   /** Added up only for the tags that are asked for: each address may have a tag of its own. */
   readonly #byNetwork: ReadonlyMap<string, number>[] = []
   readonly #sums = new Map<string, number>()
@@ -26,7 +31,7 @@ export class ScopeTagCounts {
     private readonly reads: Reads,
   ) {}
 
-  count(tag: string, kind: TaggableKind): number {
+  count(tag: string, kind: TaggableKind | TagSubset): number {
     const count = this.#uses.get(tag)?.get(kind) ?? 0
     return kind === 'allocation' ? count + this.#inNetworks(tag) : count
   }
@@ -47,9 +52,10 @@ export class ScopeTagCounts {
     for (const pool of allPages(page => reads.numberPoolPage(numberKinds.names, page))) {
       yield this.#add('number-pool', pool.details?.tags)
       for (const claim of allPages(page => reads.numberPage(pool.id, page)))
-        yield this.#add('number', claim.details?.tags)
+        yield this.#add('number', claim.details?.tags, subsetOfNumber(pool.kind))
     }
-    for (const tag of reads.catalogue().tags()) yield this.#add('tag', tag.details?.tags)
+    for (const tag of reads.catalogue().tags())
+      yield this.#add('tag', tag.details?.tags, subsetOfTag(tag.name))
   }
 
   *#walkVrf({ id, details }: Vrf): Generator<void> {
@@ -57,7 +63,7 @@ export class ScopeTagCounts {
     yield this.#add('vrf', details?.tags)
     let root: Network | null = null
     for (const network of visibility.networks(id)) {
-      this.#add('network', network.tags)
+      this.#add('network', network.tags, subsetOfNetwork(id))
       if (root === null || !cidrContains(root, network)) {
         root = network
         this.#listInheritedLabels(network)
@@ -70,7 +76,7 @@ export class ScopeTagCounts {
       if (visibility.showsNetwork(network)) this.#addAllocations(network)
       else
         for (const each of occupantsOutside(visibility, network))
-          if (each.kind === 'allocation') yield this.#add('allocation', each.allocation.tags)
+          if (each.kind === 'allocation') yield this.#addAllocation(each.allocation)
     }
   }
 
@@ -84,16 +90,28 @@ export class ScopeTagCounts {
     for (const range of this.reads.plan.rangesOf(id)) this.#add('range', range.tags)
   }
 
-  #addAllocations({ id }: Network): void {
-    const counts = this.visibility.whole.tagUses().inNetwork(id)
-    if (counts !== null) this.#byNetwork.push(counts)
+  #addAllocation({ kind, tags }: Allocation): void {
+    this.#add('allocation', tags, kind === 'address' ? null : 'run-or-block')
   }
 
-  #add(kind: TaggableKind, tags: readonly string[] = []): void {
+  #addAllocations({ id }: Network): void {
+    const uses = this.visibility.whole.tagUses()
+    const counts = uses.inNetwork(id)
+    if (counts !== null) this.#byNetwork.push(counts)
+    for (const [tag, count] of uses.onRunsAndBlocksIn(id) ?? [])
+      this.#addUses(tag, 'run-or-block', count)
+  }
+
+  #add(kind: TaggableKind, tags: readonly string[] = [], subset: TagSubset | null = null): void {
     for (const tag of tags) {
-      const counts = valueAt(this.#uses, tag, new Map())
-      counts.set(kind, (counts.get(kind) ?? 0) + 1)
+      this.#addUses(tag, kind, 1)
+      if (subset !== null) this.#addUses(tag, subset, 1)
     }
+  }
+
+  #addUses(tag: string, kind: TaggableKind | TagSubset, uses: number): void {
+    const counts = valueAt(this.#uses, tag, new Map())
+    counts.set(kind, (counts.get(kind) ?? 0) + uses)
   }
 
   #inNetworks(tag: string): number {

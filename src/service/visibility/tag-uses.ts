@@ -46,6 +46,8 @@ export function scopedTagUses(visibility: Visibility, reads: Reads): TagUsesView
       const kinds: readonly TaggableKind[] = kind === undefined ? taggableKinds : [kind]
       return kinds.reduce((sum, each) => sum + countOf(tag, each), 0)
     },
+    countIn: (tag, subset) =>
+      wholeUses.countIn(tag, subset) === 0 ? 0 : walked().count(tag, subset),
     *names(isWanted = () => true) {
       if (!prepared.has(visibility) && visibility.fewNetworks() === null) {
         // With several names, the order of the hidden tags would show.
@@ -55,6 +57,7 @@ export function scopedTagUses(visibility: Visibility, reads: Reads): TagUsesView
       for (const tag of walked().names()) if (isWanted(tag)) yield tag
     },
     inNetwork: closed(visibility),
+    onRunsAndBlocksIn: closed(visibility),
   }
 }
 

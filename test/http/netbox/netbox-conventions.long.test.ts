@@ -87,6 +87,7 @@ t.test('lists support paging, filters, ordering and the brief form', async t => 
     'display',
     'id',
     'name',
+    'prefix_count',
     'rd',
     'url',
   ])

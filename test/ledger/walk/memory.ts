@@ -1,6 +1,7 @@
 // Describes what a ledger keeps in memory, as lines that can be compared: free space, counters and cached entities.
 import { inspect } from 'node:util'
 import type { LedgerState } from '../../../src/ledger/core/command-context.js'
+import { tagSubsets } from '../../../src/ledger/features/catalogue/tag-subsets.js'
 import {
   type AddressRange,
   addressBits,
@@ -56,10 +57,11 @@ export function spaceLines(ledger: Ledger): string[] {
     })
     const rest = node.ranges && spansText(node.ranges.rest.intervals(0n, RANGES_MAX))
     const tags = [...(ledger.tagUses().inNetwork(id) ?? [])].sort()
+    const runTags = [...(ledger.tagUses().onRunsAndBlocksIn(id) ?? [])].sort()
     const blocks =
       network.pool &&
       [0, 1, 2, 3].map(bits => ledger.nextBlock(id, addressBits(network.family) - bits)?.first)
-    return `network ${id} ${formatCidr(network)} at ${revision} in ${parent?.network.id}: allocated ${allocated}, in children ${childUsableCount}, reservations ${reservations}, claims ${claims}, free ${free}, usable ${spansText([node.usable])} ${node.usableSize}, ranges ${ranges}, free beside them ${rest}, next blocks ${blocks}, tags ${tags}`
+    return `network ${id} ${formatCidr(network)} at ${revision} in ${parent?.network.id}: allocated ${allocated}, in children ${childUsableCount}, reservations ${reservations}, claims ${claims}, free ${free}, usable ${spansText([node.usable])} ${node.usableSize}, ranges ${ranges}, free beside them ${rest}, next blocks ${blocks}, tags ${tags}, on runs and blocks ${runTags}`
   })
   const numbers = ledger
     .numberPools()
@@ -73,7 +75,10 @@ export function spaceLines(ledger: Ledger): string[] {
       ({ id, name, revision }) =>
         `vrf ${id} ${name} at ${revision}: ${space.networkCount(id)} networks`,
     )
-  const tags = TAGS.map(tag => `tag ${tag}: ${ledger.tagUses().count(tag)}`)
+  const tags = TAGS.map(tag => {
+    const inSubsets = tagSubsets.map(subset => ledger.tagUses().countIn(tag, subset))
+    return `tag ${tag}: ${ledger.tagUses().count(tag)}, in subsets ${inSubsets}`
+  })
   const defined = ledger
     .catalogue()
     .tags()

@@ -1,7 +1,7 @@
 // Builds the NetBox object types for tenants, sites, roles, RIRs and tags. All are stored as tags (`tenant=acme`), each
 // with an entry in the tag catalogue that holds its id, title and details.
 
-import type { Command, DetailChanges, Result, TagUsesView } from '../../../ledger/index.js'
+import type { Command, DetailChanges, Result } from '../../../ledger/index.js'
 import type { EntryKey, StoredFieldDefaults } from '../../../lib/index.js'
 import { slugOf } from '../../../lib/index.js'
 import { expectResult, prepareTagUses } from '../../../service/index.js'
@@ -19,6 +19,7 @@ import { WrongFields, WrongValue } from './errors.js'
 import { type Field, type FieldTable, text } from './fields.js'
 import { byText, type FilterTable } from './lists/filters.js'
 import { type AnyKind, defineKind } from './object-kind.js'
+import { presentTagCounts, type TagCountName, tagCountFields } from './tag-counts.js'
 
 const NAME_CHARACTERS_MAX = 100
 const WEIGHT_DIGITS = 10
@@ -32,6 +33,10 @@ export type CatalogueKindOptions = {
   readonly nouns: string
   /** In addition to name and slug. */
   readonly fields: FieldTable
+  /** The fields that count related objects. */
+  readonly counts: readonly TagCountName[]
+  /** The fields of the brief form, in addition to name and slug. */
+  readonly brief?: readonly string[]
   /** NetBox fields that are stored as custom fields, with their defaults. */
   readonly storedFields: StoredFieldDefaults
   readonly filters?: FilterTable<CatalogueEntry>
@@ -61,7 +66,7 @@ const slug: Field<string> = {
 }
 
 export function defineCatalogueKind(kind: CatalogueKindOptions): AnyKind {
-  const { key, path, noun, nouns, storedFields } = kind
+  const { key, path, noun, nouns, storedFields, counts, brief = [] } = kind
   const prefix = key === null ? '' : `${key}=`
   const tagOf = ({ name = '', slug: input = '' }: Input) => `${prefix}${input || slugOf(name)}`
   const detailsOf = (entry: CatalogueEntry | null, input: Input): DetailChanges => ({
@@ -79,11 +84,16 @@ export function defineCatalogueKind(kind: CatalogueKindOptions): AnyKind {
     path,
     noun,
     nouns,
-    fields: { name: text(NAME_CHARACTERS_MAX, true), slug, ...kind.fields },
+    fields: {
+      name: text(NAME_CHARACTERS_MAX, true),
+      slug,
+      ...kind.fields,
+      ...tagCountFields(counts),
+    },
     ...(key === null ? {} : { customFieldsOf: `${key}-tag` as const }),
     unique: ['slug'],
     // The fields of NetBox's short form of an object (`?brief=1`).
-    brief: ['name', 'slug', ...(key === null ? ['color'] : [])],
+    brief: ['name', 'slug', ...brief],
     filters: {
       name: byText(({ name }) => name),
       slug: byText(entry => entry.slug),
@@ -116,6 +126,7 @@ export function defineCatalogueKind(kind: CatalogueKindOptions): AnyKind {
         slug,
         ...storedFieldValues(details, storedFields),
         ...kind.show?.(entry, context),
+        ...presentTagCounts(counts, entry.tag, context.reads),
       }
     },
     create: input => createCommand(input as Input),
@@ -144,13 +155,4 @@ export function defineCatalogueKind(kind: CatalogueKindOptions): AnyKind {
       return { slug: [`It cannot be changed while in use; objects using it: ${refusal.uses}.`] }
     },
   })
-}
-
-/** Counts the objects that have the entry's tag, optionally of one type only. */
-export function countTagUses(
-  { tag }: CatalogueEntry,
-  { reads }: Context,
-  objectType?: Parameters<TagUsesView['count']>[1],
-): number {
-  return reads.tagUses().count(tag, objectType)
 }

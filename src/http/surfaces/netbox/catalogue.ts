@@ -1,13 +1,13 @@
 // /api/extras/tags/, /api/tenancy/tenants/, /api/dcim/sites/, /api/ipam/roles/ and /api/ipam/rirs/. All are stored as
 // tags (`tenant=acme`). In each definition, `storedFields` lists the fields kept as custom fields, with their defaults,
-// and `show` builds the other response fields. `key` is the part of the tag before `=`, and `countTagUses` counts the objects
-// that have the tag.
+// and `show` builds the other response fields. `key` is the part of the tag before `=`, and `counts` names the counts of
+// the objects that have the tag.
 
 import { Type } from '@sinclair/typebox'
 import { statusOf, storedFieldsOf } from '../../../lib/index.js'
 import type { CatalogueEntry } from '../../commands/catalogue-entries.js'
 import type { Route } from '../../route.js'
-import { countTagUses, defineCatalogueKind } from './catalogue-kind.js'
+import { defineCatalogueKind } from './catalogue-kind.js'
 import { WrongValue } from './errors.js'
 import {
   choice,
@@ -15,7 +15,6 @@ import {
   type Field,
   flag,
   presentChoice,
-  readOnlyField,
   refusedField,
   text,
   textOrNull,
@@ -33,7 +32,6 @@ import {
 
 const LINE_CHARACTERS_MAX = 200
 
-const countField = readOnlyField(Type.Integer())
 const groupField = refusedField(Type.Null(), NO_GROUPS_MESSAGE)
 
 /** Six hexadecimal digits, as in NetBox. A leading `#` is accepted. */
@@ -59,14 +57,14 @@ export const tagKind = defineCatalogueKind({
       Type.Array(Type.String()),
       'A tag is for every type of object here.',
     ),
-    tagged_items: countField,
   },
+  counts: ['tagged_items'],
+  brief: ['color'],
   storedFields: storedFieldsOf.tag,
   filters: { color: byText(entry => (entry.color ?? DEFAULT_TAG_COLOR).slice(1)) },
-  show: (entry, context) => ({
+  show: entry => ({
     color: (entry.color ?? DEFAULT_TAG_COLOR).slice(1),
     object_types: [],
-    tagged_items: countTagUses(entry, context),
   }),
 })
 
@@ -75,20 +73,22 @@ export const tenantKind = defineCatalogueKind({
   path: 'tenancy/tenants',
   noun: 'Tenant',
   nouns: 'Tenants',
-  fields: {
-    group: groupField,
-    ipaddress_count: countField,
-    prefix_count: countField,
-    vlan_count: countField,
-  },
+  fields: { group: groupField },
+  counts: [
+    'circuit_count',
+    'cluster_count',
+    'device_count',
+    'ipaddress_count',
+    'prefix_count',
+    'rack_count',
+    'site_count',
+    'virtualmachine_count',
+    'vlan_count',
+    'vrf_count',
+  ],
   storedFields: storedFieldsOf.tenant,
   filters: absentFilters(['group']),
-  show: (entry, context) => ({
-    group: null,
-    ipaddress_count: countTagUses(entry, context, 'allocation'),
-    prefix_count: countTagUses(entry, context, 'network'),
-    vlan_count: countTagUses(entry, context, 'number'),
-  }),
+  show: () => ({ group: null }),
 })
 
 export const siteKind = defineCatalogueKind({
@@ -108,9 +108,15 @@ export const siteKind = defineCatalogueKind({
     latitude: decimal(90),
     longitude: decimal(180),
     asns: refusedField(Type.Array(Type.Null()), 'The ASNs of a site are not kept here.'),
-    prefix_count: countField,
-    vlan_count: countField,
   },
+  counts: [
+    'circuit_count',
+    'device_count',
+    'prefix_count',
+    'rack_count',
+    'virtualmachine_count',
+    'vlan_count',
+  ],
   storedFields: storedFieldsOf.site,
   filters: {
     status: byText(({ details }) => statusOf(details?.tags ?? [])),
@@ -123,22 +129,20 @@ export const siteKind = defineCatalogueKind({
     group: null,
     tenant: presentReference('tenant', entry.details?.tags ?? [], context),
     asns: [],
-    prefix_count: countTagUses(entry, context, 'network'),
-    vlan_count: countTagUses(entry, context, 'number'),
   }),
 })
+
+const roleCounts = ['asn_count', 'prefix_count', 'vlan_count'] as const
 
 export const roleKind = defineCatalogueKind({
   key: 'role',
   path: 'ipam/roles',
   noun: 'Role',
   nouns: 'Roles',
-  fields: { weight: wholeNumber({}), prefix_count: countField, vlan_count: countField },
+  fields: { weight: wholeNumber({}) },
+  counts: roleCounts,
+  brief: roleCounts,
   storedFields: storedFieldsOf.role,
-  show: (entry, context) => ({
-    prefix_count: countTagUses(entry, context, 'network'),
-    vlan_count: countTagUses(entry, context, 'number'),
-  }),
 })
 
 export const rirKind = defineCatalogueKind({
@@ -146,9 +150,10 @@ export const rirKind = defineCatalogueKind({
   path: 'ipam/rirs',
   noun: 'RIR',
   nouns: 'RIRs',
-  fields: { is_private: flag(), aggregate_count: countField },
+  fields: { is_private: flag() },
+  counts: ['aggregate_count'],
+  brief: ['aggregate_count'],
   storedFields: storedFieldsOf.rir,
-  show: (entry, context) => ({ aggregate_count: countTagUses(entry, context, 'network') }),
 })
 
 export const catalogueRoutes = (): readonly Route[] => [

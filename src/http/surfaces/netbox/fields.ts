@@ -31,6 +31,9 @@ export function readOnlyField(responseSchema: TSchema): Field<never> {
   return { responseSchema, requestSchema: null, isRequired: false, read }
 }
 
+/** A number of related objects. */
+export const countField = readOnlyField(Type.Integer())
+
 /** A field of NetBox that we cannot store. It may be sent empty. */
 export function refusedField(responseSchema: TSchema, reason: string): Field<null> {
   const read = (value: unknown) => {

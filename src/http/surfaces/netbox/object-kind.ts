@@ -43,7 +43,7 @@ export type ObjectKind<Item extends StoredObject, Fields extends FieldTable> = {
   /** This kind's own fields, in addition to those in common-fields.ts. */
   readonly fields: Fields
   /** The fields of the brief form, in addition to id, url, display and description. */
-  readonly brief: readonly (keyof Fields & string)[]
+  readonly brief: readonly string[]
   /** In addition to the common filters. */
   readonly filters: FilterTable<Item>
   /** The entity type whose custom field definitions apply, if any. */
@@ -87,6 +87,16 @@ export type ObjectKind<Item extends StoredObject, Fields extends FieldTable> = {
   readonly common: (item: Item, context: Context) => CommonValues
   /** Builds the response fields that only this kind has. */
   readonly show: (item: Item, context: Context) => { readonly [Name in keyof Fields]: unknown }
+  /**
+   * Response fields that count related objects and may need time slices to do so. Each function is called once per
+   * response, and only if its field is selected. It returns the counts by id, and may leave out those that are 0.
+   */
+  readonly slicedCounts?: {
+    readonly [field: string]: (
+      ids: readonly number[],
+      context: Context,
+    ) => Promise<ReadonlyMap<number, number>>
+  }
 
   /** @throws WrongFields */
   readonly create: (input: InputOf<Fields>, context: Context) => Command | readonly Command[]

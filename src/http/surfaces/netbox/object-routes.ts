@@ -8,8 +8,8 @@ import { commonFields, filtersOf, identifyingFields } from './common-fields.js'
 import { contextOf } from './context.js'
 import { entityTag } from './entity-tag.js'
 import { notFound } from './errors.js'
-import { type FieldTable, labelOf, optionsOf } from './fields.js'
-import { answerList, presentSelectedFields } from './lists/lists.js'
+import { countField, type FieldTable, labelOf, optionsOf } from './fields.js'
+import { answerList, presentObjects } from './lists/lists.js'
 import {
   listQuerySchema,
   rawQueryReader,
@@ -155,9 +155,9 @@ async function retrieve(kind: AnyKind, call: Call, query: unknown): Promise<Answ
   const context = contextOf(call)
   await kind.prepareRead?.(context)
   const item = requireObject(kind, pathId(kind, call), context)
-  const body = JSON.stringify(
-    presentSelectedFields(kind, item, readFieldSelection(searchParamsOf(query)), context),
-  )
+  const selection = readFieldSelection(searchParamsOf(query))
+  const [shown] = await presentObjects(kind, [item], selection, context)
+  const body = JSON.stringify(shown)
   const tag = entityTag(item.revision, body)
   const headers = ['ETag', `"${tag}"`]
   if (isNotModified(call, tag)) return { status: 304, body: null, headers }
@@ -181,8 +181,9 @@ export function pathId(kind: ShownKind, call: Call): number {
 }
 
 export function schemasOf(kind: ShownKind): Schemas {
-  const { noun, fields } = kind
-  const table: FieldTable = { ...identifyingFields, ...fields, ...commonFields }
+  const { noun, fields, slicedCounts = {} } = kind
+  const counts = Object.fromEntries(Object.keys(slicedCounts).map(name => [name, countField]))
+  const table: FieldTable = { ...identifyingFields, ...fields, ...commonFields, ...counts }
   const entries = Object.entries(table)
   const objectSchema = Type.Object(
     Object.fromEntries(entries.map(([name, field]) => [name, Type.Optional(field.responseSchema)])),

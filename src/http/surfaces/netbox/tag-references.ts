@@ -77,7 +77,8 @@ export function presentPlainTags(tags: readonly string[], context: Context): rea
   return tags.filter(isPlain).map(tag => {
     const { id, name, slug, color } = entryNamed(tag, context)
     const url = urlOf(context, TAG_PATH, id)
-    return { id, url, display: name, name, slug, color: (color ?? DEFAULT_TAG_COLOR).slice(1) }
+    const digits = (color ?? DEFAULT_TAG_COLOR).slice(1)
+    return { id, url, display_url: url, display: name, name, slug, color: digits }
   })
 }
 

@@ -107,11 +107,15 @@ function tokenResponse(
   { id: userId, username }: User,
   context: Context,
 ) {
+  const url = urlOf(context, PATH, id)
   return {
     id,
-    url: urlOf(context, PATH, id),
+    url,
+    display_url: url,
     display: `${hint}… (${username})`,
     version: 1,
+    // Only NetBox's v2 tokens have a key that may be shown again.
+    key: null,
     user: { id: userId, url: urlOf(context, 'users/users', userId), display: username, username },
     created: timestamp(createdMs),
     expires: expiresMs === null ? null : timestamp(expiresMs),

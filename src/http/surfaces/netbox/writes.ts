@@ -21,7 +21,7 @@ import { type Context, contextOf } from './context.js'
 import { entityTag } from './entity-tag.js'
 import { invalidBody, notFound } from './errors.js'
 import type { FieldTable } from './fields.js'
-import { presentSelectedFields } from './lists/lists.js'
+import { presentObjects } from './lists/lists.js'
 import { readFieldSelection, searchParamsOf } from './lists/query.js'
 import type { AnyKind, StoredObject } from './object-kind.js'
 import { submitPlanned } from './submission.js'
@@ -171,13 +171,13 @@ type AnswerOptions = {
 }
 
 /** Responds with one object or a list, matching the request body. */
-function writeResponse(
+async function writeResponse(
   { kind, call, query }: Pick<WriteRequest, 'kind' | 'call' | 'query'>,
   items: readonly StoredObject[],
   { status, isList, headers }: AnswerOptions,
-): Answer {
+): Promise<Answer> {
   const [context, fieldSelection] = [contextOf(call), readFieldSelection(searchParamsOf(query))]
-  const bodies = items.map(item => presentSelectedFields(kind, item, fieldSelection, context))
+  const bodies = await presentObjects(kind, items, fieldSelection, context)
   if (isList) return { status, body: JSON.stringify(bodies), headers }
   const body = JSON.stringify(bodies[0])
   const tag = ['ETag', `"${entityTag(items[0]?.revision ?? 0, body)}"`]

@@ -5,6 +5,7 @@ import type { LoadedClaims } from '../../core/ports.js'
 import type { Image } from '../../declarations/image.js'
 import type { UndoList } from '../../space/undo-list.js'
 import type { EntityKind } from '../kinds.js'
+import { type TagSubset, TagSubsets } from './tag-subsets.js'
 
 export const taggableKinds = [
   'network',
@@ -21,10 +22,14 @@ export type TaggableKind = (typeof taggableKinds)[number]
 export interface TagUsesView {
   /** Uses by one entity kind, or by all. Released allocations and numbers do not count. */
   count(tag: string, kind?: TaggableKind): number
+  /** Uses by a part of one entity kind. */
+  countIn(tag: string, subset: TagSubset): number
   /** The distinct tags in use, unordered. There may be as many as there are entities. */
   names(isWanted?: (tag: string) => boolean): Iterable<string>
   /** How many of a network's live allocations have each tag; null if none has any. */
   inNetwork(networkId: number): ReadonlyMap<string, number> | null
+  /** The part of `inNetwork` that is on runs and blocks. */
+  onRunsAndBlocksIn(networkId: number): ReadonlyMap<string, number> | null
 }
 
 export class TagUses implements TagUsesView {
@@ -32,6 +37,9 @@ export class TagUses implements TagUsesView {
     taggableKinds.map(kind => [kind, new Map()]),
   )
   readonly #byNetwork = new Map<number, Map<string, number>>()
+  readonly #runsAndBlocksByNetwork = new Map<number, Map<string, number>>()
+  readonly #bySubset = new Map<TagSubset, Map<string, number>>()
+  readonly subsets = new TagSubsets()
   readonly #undo: UndoList
 
   constructor(undo: UndoList) {
@@ -41,6 +49,10 @@ export class TagUses implements TagUsesView {
   count(tag: string, kind?: TaggableKind): number {
     if (kind !== undefined) return this.#counts.get(kind)?.get(tag) ?? 0
     return taggableKinds.reduce((sum, taggable) => sum + this.count(tag, taggable), 0)
+  }
+
+  countIn(tag: string, subset: TagSubset): number {
+    return this.#bySubset.get(subset)?.get(tag) ?? 0
   }
 
   *names(isWanted: (tag: string) => boolean = () => true): Generator<string> {
@@ -54,41 +66,72 @@ export class TagUses implements TagUsesView {
     return this.#byNetwork.get(networkId) ?? null
   }
 
+  onRunsAndBlocksIn(networkId: number): ReadonlyMap<string, number> | null {
+    return this.#runsAndBlocksByNetwork.get(networkId) ?? null
+  }
+
   /** Updates the counts from the entity's snapshots in history: `before` is null on creation, `after` on deletion. */
   changed(kind: EntityKind, before: Image | null, after: Image | null): void {
     const counts = this.#counts.get(kind)
     if (counts === undefined) return
+    if (kind === 'number-pool' && after !== null)
+      this.subsets.addPool(Number(after.id), String(after.kind))
     if (tagsIn(before).length === 0 && tagsIn(after).length === 0) return
     const update = (from: Image | null, to: Image | null) => {
       updateCounts(counts, tagsIn(from), tagsIn(to))
-      if (kind !== 'allocation') return
-      if (to !== null) this.#updateNetwork(Number(to.network_id), NO_TAGS, tagsIn(to))
-      if (from !== null) this.#updateNetwork(Number(from.network_id), tagsIn(from), NO_TAGS)
+      if (to !== null) this.#updateParts(kind, to, NO_TAGS, tagsIn(to))
+      if (from !== null) this.#updateParts(kind, from, tagsIn(from), NO_TAGS)
     }
     update(before, after)
     this.#undo.push(() => update(after, before))
   }
 
   /** Counts the tags of an entity loaded at startup, or of `count` that have the same. */
-  load(kind: TaggableKind, tags: readonly string[], count = 1): void {
-    const counts = this.#counts.get(kind)
-    if (counts !== undefined) addUses(counts, tags, count)
-  }
-
-  loadAllocations({ tags, networkId, count }: LoadedClaims): void {
+  load(kind: TaggableKind, tags: readonly string[], subset: TagSubset | null, count = 1): void {
     if (tags.length === 0) return
-    this.load('allocation', tags, count)
-    const counts = this.#byNetwork.get(networkId) ?? new Map<string, number>()
-    addUses(counts, tags, count)
-    this.#byNetwork.set(networkId, counts)
+    addUses(countsAt(this.#counts, kind), tags, count)
+    if (subset !== null) addUses(countsAt(this.#bySubset, subset), tags, count)
   }
 
-  #updateNetwork(id: number, oldTags: readonly string[], newTags: readonly string[]): void {
-    const counts = this.#byNetwork.get(id) ?? new Map<string, number>()
-    updateCounts(counts, oldTags, newTags)
-    if (counts.size > 0) this.#byNetwork.set(id, counts)
-    else this.#byNetwork.delete(id)
+  loadAllocations({ tags, networkId, kind, count }: LoadedClaims): void {
+    if (tags.length === 0) return
+    const subset = kind === 'address' ? null : 'run-or-block'
+    this.load('allocation', tags, subset, count)
+    addUses(countsAt(this.#byNetwork, networkId), tags, count)
+    if (subset !== null) addUses(countsAt(this.#runsAndBlocksByNetwork, networkId), tags, count)
   }
+
+  /** Updates the counts of the entity's subset and network. */
+  #updateParts(
+    kind: EntityKind,
+    image: Image,
+    oldTags: readonly string[],
+    newTags: readonly string[],
+  ): void {
+    const subset = this.subsets.ofImage(kind, image)
+    if (subset !== null) updateCountsAt(this.#bySubset, subset, oldTags, newTags)
+    if (kind !== 'allocation') return
+    const networkId = Number(image.network_id)
+    updateCountsAt(this.#byNetwork, networkId, oldTags, newTags)
+    if (subset !== null) updateCountsAt(this.#runsAndBlocksByNetwork, networkId, oldTags, newTags)
+  }
+}
+
+function countsAt<Key>(table: Map<Key, Map<string, number>>, key: Key): Map<string, number> {
+  const counts = table.get(key) ?? new Map<string, number>()
+  table.set(key, counts)
+  return counts
+}
+
+function updateCountsAt<Key>(
+  table: Map<Key, Map<string, number>>,
+  key: Key,
+  oldTags: readonly string[],
+  newTags: readonly string[],
+): void {
+  const counts = countsAt(table, key)
+  updateCounts(counts, oldTags, newTags)
+  if (counts.size === 0) table.delete(key)
 }
 
 const NO_TAGS: readonly string[] = []

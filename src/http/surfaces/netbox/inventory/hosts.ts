@@ -12,7 +12,7 @@ import { statusOf } from '../../../../lib/index.js'
 import { areOneDevice, type Reads, withInheritedTags } from '../../../../service/index.js'
 import { claimCommonValues } from '../addresses/claims.js'
 import { nestedAddress } from '../addresses/ip-addresses.js'
-import { presentChoice, readOnlyField } from '../fields.js'
+import { countField, presentChoice, readOnlyField } from '../fields.js'
 import { defineShownKind } from '../object-kind.js'
 import { presentReference } from '../tag-references.js'
 import { hostFilters } from './host-filters.js'
@@ -57,6 +57,9 @@ export function withOtherAddress(host: Host, otherId: number, reads: Reads): Hos
   return other?.name === host.name && areOneDevice(host, other) ? { ...host, other } : host
 }
 
+/** What NetBox requires of a device role, also where it is nested. Roles form no tree here. */
+export const DEVICE_ROLE_VALUES = { device_count: 0, virtualmachine_count: 0, _depth: 0 }
+
 const objectField = readOnlyField(Type.Object({}, { additionalProperties: true, nullable: true }))
 
 export const hostKind = defineShownKind({
@@ -75,6 +78,9 @@ export const hostKind = defineShownKind({
     primary_ip: objectField,
     primary_ip4: objectField,
     primary_ip6: objectField,
+    config_context: objectField,
+    interface_count: countField,
+    virtual_disk_count: countField,
   },
   brief: ['name'],
   filters: hostFilters,
@@ -86,18 +92,22 @@ export const hostKind = defineShownKind({
   show: (host, context) => {
     const { name, tags, family, other } = host
     const primary = nestedAddress(host, context)
+    const role = presentReference('role', tags, context)
     const six = family === 6 ? host : other
     return {
       name,
       status: presentChoice(statusOf(tags)),
       site: presentReference('site', tags, context),
       tenant: presentReference('tenant', tags, context),
-      role: presentReference('role', tags, context),
+      role: role && { ...role, ...DEVICE_ROLE_VALUES },
       cluster: null,
       platform: null,
       primary_ip: primary,
       primary_ip4: family === 4 ? primary : null,
       primary_ip6: six ? nestedAddress(six, context) : null,
+      config_context: {},
+      interface_count: 0,
+      virtual_disk_count: 0,
     }
   },
 })

@@ -12,6 +12,8 @@ import { type ListOrder, listOrder, type SortPosition } from './list-order.js'
 import { cacheCursor, previousPageCursor } from './page-cursors.js'
 import type { FieldSelection, ListQuery } from './query.js'
 
+const COMMON_BRIEF_FIELDS = ['id', 'url', 'display', 'description']
+
 export type Page<Item = StoredObject> = { readonly items: readonly Item[]; readonly total: number }
 
 /** Starts after `after` (null for the beginning), skips `skip` rows and takes `count`. */
@@ -40,11 +42,29 @@ export async function answerList(
   const { items, ...pagination } = await (query.start === null
     ? pageByOffset(list)
     : pageById(list, query.start))
-  const results: ResponseObject[] = []
-  await visitInSlices(context.call.access, items, item => {
-    results.push(presentSelectedFields(kind, item, query.part, context))
-  })
+  const results = await presentObjects(kind, items, query.part, context)
   return { status: 200, body: JSON.stringify({ ...pagination, results }) }
+}
+
+/** The objects' response bodies, including their `slicedCounts`. */
+export async function presentObjects(
+  kind: ShownKind,
+  items: readonly StoredObject[],
+  part: FieldSelection,
+  context: Context,
+): Promise<ResponseObject[]> {
+  const ids = items.map(({ id }) => id)
+  const counts = new Map<string, ReadonlyMap<number, number>>()
+  for (const [field, count] of Object.entries(kind.slicedCounts ?? {}))
+    if (ids.length > 0 && isSelected(field, kind, part))
+      counts.set(field, await count(ids, context))
+  const bodies: ResponseObject[] = []
+  await visitInSlices(context.call.access, items, item => {
+    const body = presentSelectedFields(kind, item, part, context)
+    const own = Array.from(counts, ([field, byId]) => [field, byId.get(item.id) ?? 0])
+    bodies.push(own.length === 0 ? body : { ...body, ...Object.fromEntries(own) })
+  })
+  return bodies
 }
 
 /** The object's response body, reduced to the fields selected by `brief`, `fields` and `omit`. */
@@ -57,12 +77,19 @@ export function presentSelectedFields(
   const full = presentFullObject(kind, item, context)
   const { isBrief, only, without } = part
   if (!isBrief && only === null && without.length === 0) return full
-  const brief = ['id', 'url', 'display', 'description', ...kind.brief]
-  const isSelected = (name: string) =>
-    (!isBrief || brief.includes(name)) &&
+  return Object.fromEntries(Object.entries(full).filter(([name]) => isSelected(name, kind, part)))
+}
+
+function isSelected(
+  name: string,
+  kind: ShownKind,
+  { isBrief, only, without }: FieldSelection,
+): boolean {
+  return (
+    (!isBrief || COMMON_BRIEF_FIELDS.includes(name) || kind.brief.includes(name)) &&
     (only === null || only.includes(name)) &&
     !without.includes(name)
-  return Object.fromEntries(Object.entries(full).filter(([name]) => isSelected(name)))
+  )
 }
 
 async function pageByOffset(list: List) {

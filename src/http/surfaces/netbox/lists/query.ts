@@ -60,7 +60,7 @@ export const listParameters = {
   ...selectionParameters,
 }
 
-/** NetBox parameters that are accepted but have no effect here. */
+/** NetBox parameters that are accepted, but are left out of the schema and filter nothing. */
 const ignored: ReadonlySet<string> = new Set(['format', 'exclude', 'include'])
 const nonFilterParameters: ReadonlySet<string> = new Set([
   ...Object.keys(listParameters),
@@ -108,10 +108,14 @@ export function readListQuery(parameters: URLSearchParams): ListQuery {
 /** Parses which fields the response should include. */
 export function readFieldSelection(parameters: URLSearchParams): FieldSelection {
   const only = lastValue(parameters, 'fields')
+  // NetBox's older form of `omit`, which it accepts for this field only.
+  const excluded = splitAtCommas(lastValue(parameters, 'exclude')).filter(
+    name => name === 'config_context',
+  )
   return {
     isBrief: lastValue(parameters, 'brief') !== null,
     only: only === null ? null : splitAtCommas(only),
-    without: splitAtCommas(lastValue(parameters, 'omit')),
+    without: [...splitAtCommas(lastValue(parameters, 'omit')), ...excluded],
   }
 }
 

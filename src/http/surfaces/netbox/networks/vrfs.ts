@@ -10,8 +10,9 @@ import { flag, text, textOrNull } from '../fields.js'
 import { byFlag, byNumber, byText, type FilterTable } from '../lists/filters.js'
 import { defineKind, type InputOf } from '../object-kind.js'
 import { objectRoutes } from '../object-routes.js'
-import { presentRouteTargets, routeTargetsField } from '../pools/asns.js'
+import { presentRouteTargets, routeTargetsField, targetsNamed, targetText } from '../pools/asns.js'
 import { presentReference, referenceField, referenceFilters } from '../tag-references.js'
+import { countAddresses, countPrefixes } from './vrf-counts.js'
 import { displayOf, targetNamesOf } from './vrf-references.js'
 
 const NAME_CHARACTERS_MAX = 100
@@ -36,11 +37,9 @@ const tagsOf = ({ details }: Vrf) => details?.tags ?? []
 
 function targetFilters(direction: 'import' | 'export'): FilterTable<Vrf> {
   const targetsOf = (vrf: Vrf, context: Context) =>
-    presentRouteTargets(targetNamesOf(vrf, direction), context)
+    targetsNamed(targetNamesOf(vrf, direction), context)
   return {
-    [`${direction}_target`]: byText((vrf, context) =>
-      targetsOf(vrf, context).map(({ name }) => name),
-    ),
+    [`${direction}_target`]: byText((vrf, context) => targetsOf(vrf, context).map(targetText)),
     [`${direction}_target_id`]: byNumber((vrf, context) =>
       targetsOf(vrf, context).map(({ id }) => id),
     ),
@@ -55,7 +54,7 @@ export const vrfKind = defineKind({
   customFieldsOf: 'vrf',
   unique: ['name', 'rd'],
   // The fields of NetBox's brief form, besides id, url, display and description.
-  brief: ['name', 'rd'],
+  brief: ['name', 'rd', 'prefix_count'],
   filters: {
     name: byText(({ name }: Vrf) => name),
     rd: byText(rdOf),
@@ -83,6 +82,7 @@ export const vrfKind = defineKind({
     import_targets: presentRouteTargets(targetNamesOf(vrf, 'import'), context),
     export_targets: presentRouteTargets(targetNamesOf(vrf, 'export'), context),
   }),
+  slicedCounts: { ipaddress_count: countAddresses, prefix_count: countPrefixes },
   create: (input, context) => {
     const { name = '', description } = validated(input, null, context)
     const details = changedDetails(null, input, storedFields)

@@ -6,7 +6,8 @@ import { Type } from '@sinclair/typebox'
 import { formatNumber, type NumberPool, parseNumber, rdOf } from '../../../../ledger/index.js'
 import { ASN_MAX, type HiddenPool, hiddenAsnPool, hiddenTargetPool } from '../../../../lib/index.js'
 import type { Route } from '../../../route.js'
-import { type Context, urlOf } from '../context.js'
+import { presentFullObject } from '../common-fields.js'
+import type { Context } from '../context.js'
 import { WrongFields, WrongValue } from '../errors.js'
 import { type Field, readOnlyField, refusedField, text, wholeNumber } from '../fields.js'
 import { absentFilters, byNumber, byText, type FilterTable } from '../lists/filters.js'
@@ -162,15 +163,15 @@ export const routeTargetsField: Field<string | null> = {
   },
 }
 
-/** Expands route target names into the nested objects of a response. */
-export function presentRouteTargets(names: readonly string[], context: Context) {
-  return names.flatMap(name => {
-    const found = targetNamed(name, context)
-    if (found === null) return []
-    const url = urlOf(context, TARGETS_PATH, found.id)
-    const description = found.claim.description ?? ''
-    return [{ id: found.id, url, display: name, name, description }]
-  })
+/** Unlike other nested objects, a VRF's route targets have the full form in NetBox. */
+export function presentRouteTargets(names: readonly string[], context: Context): readonly object[] {
+  return targetsNamed(names, context).map(target =>
+    presentFullObject(routeTargetKind, target, context),
+  )
+}
+
+export function targetsNamed(names: readonly string[], context: Context): readonly PooledNumber[] {
+  return names.flatMap(name => targetNamed(name, context) ?? [])
 }
 
 function targetNamed(name: unknown, context: Context): PooledNumber | null {
@@ -182,7 +183,7 @@ function targetNamed(name: unknown, context: Context): PooledNumber | null {
   return null
 }
 
-function targetText({ pool, claim }: PooledNumber): string {
+export function targetText({ pool, claim }: PooledNumber): string {
   return formatNumber(pool, claim.value)
 }
 

@@ -61,7 +61,7 @@ export function definePoolKind(objects: PoolKindOptions): AnyKind {
     },
     customFieldsOf: `${kind}-pool`,
     unique: ['slug'],
-    brief: ['name', 'slug'],
+    brief: ['name', 'slug', ...(kind === 'vlan' ? ['vlan_count'] : [])],
     filters: {
       name: byText(nameOf),
       slug: byText(slugOfPool),

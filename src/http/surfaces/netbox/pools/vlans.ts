@@ -13,6 +13,7 @@ import { type Context, urlOf } from '../context.js'
 import { WrongValue } from '../errors.js'
 import {
   choice,
+  countField,
   type Field,
   presentChoice,
   readOnlyField,
@@ -151,6 +152,7 @@ export const vlanFields = {
   qinq_role: refusedField(Type.Null(), NO_QINQ_MESSAGE),
   qinq_svlan: refusedField(Type.Null(), NO_QINQ_MESSAGE),
   l2vpn_termination: readOnlyField(Type.Null()),
+  prefix_count: countField,
 }
 
 export const vlanKind = defineNumberKind({
@@ -199,6 +201,7 @@ export const vlanKind = defineNumberKind({
       qinq_role: null,
       qinq_svlan: null,
       l2vpn_termination: null,
+      prefix_count: context.reads.plan.networksInVlan(claim).length,
     }
   },
   // Picks the pool for a new VLAN: its group, or else the hidden pool of its site.
