@@ -8,6 +8,7 @@ import {
 } from '../../ledger/index.js'
 import { becauseIt, isFailure } from '../../lib/index.js'
 import {
+  type ChangePosition,
   type ChangeQuery,
   changeSeenBy,
   inRevision,
@@ -85,15 +86,21 @@ export const AuditLog = Type.Object(
 type ChangeFilter = Omit<ChangeQuery, 'skip' | 'limit'>
 
 /** A part of the log: only these actions, and these fields in place of each entry's own. */
-type Excerpt = { readonly actions: readonly ChangeAction[]; readonly fields: object }
+type Excerpt = {
+  readonly actions: readonly ChangeAction[]
+  readonly fields: object
+  /** Leaves out the changes that earlier pages had. */
+  readonly narrow: (filter: ChangeFilter) => ChangeFilter
+}
 
-/** @throws ApiError 400, 404 */
-export async function auditLogJson(
+/** @returns `last` is the position after which the next page starts; null on the last page @throws ApiError 400, 404 */
+export async function readAuditLog(
   call: Call,
   query: Static<typeof auditLogFilters>,
   excerpt?: Excerpt,
-): Promise<string> {
-  const asked = changeQueryOf(query)
+): Promise<{ readonly json: string; readonly last: ChangePosition | null }> {
+  const filter = changeQueryOf(query)
+  const asked = excerpt?.narrow(filter) ?? filter
   const actions =
     excerpt?.actions.filter(action => asked.actions?.includes(action) ?? true) ?? asked.actions
   await call.awaitRead()
@@ -118,7 +125,15 @@ export async function auditLogJson(
     ),
     ...excerpt?.fields,
   }))
-  return JSON.stringify({ data, ...paging }, bigintsAsNumbers)
+  const { page, pages, size } = paging.pagination
+  const mayHaveUncounted =
+    paging.total_is_minimum === true && !query.group_by && rows.length === size
+  const hasMore = (pages > page || mayHaveUncounted) && newer.length === rows.length
+  const last = hasMore ? rows.at(-1) : undefined
+  return {
+    json: JSON.stringify({ data, ...paging }, bigintsAsNumbers),
+    last: last ? { revision: last.revision, n: query.group_by ? 0 : last.n } : null,
+  }
 }
 
 /** Pages have no numbers here, because skipping revisions would mean reading all their changes. @throws ApiError 400 */

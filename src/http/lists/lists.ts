@@ -55,7 +55,7 @@ export type InnerListSource<T> = PageSource<T> & {
   head(total: number): string
 }
 
-type PagingQuery = { readonly limit?: number; readonly cursor?: string }
+export type PagingQuery = { readonly limit?: number; readonly cursor?: string }
 
 /** @param items sorted by id */
 export function inMemoryList<T extends { readonly id: number }>(
@@ -195,9 +195,18 @@ export function pathAndParameters({ request }: Call): [string, URLSearchParams] 
   return [path, new URLSearchParams(query.join('?'))]
 }
 
-/** Headers that point to the next page: `Link` with its URL, and the cursor alone for generated API clients. */
-export function nextPageHeaders(call: Call, cursor: string, limit: number): string[] {
+/**
+ * Headers that point to the next page: `Link` with its URL, and the cursor alone for generated API clients.
+ * @param replaced the parameters of the request that `cursor` and `limit` replace
+ */
+export function nextPageHeaders(
+  call: Call,
+  cursor: string,
+  limit: number,
+  replaced: readonly string[] = [],
+): string[] {
   const [path, parameters] = pathAndParameters(call)
+  for (const name of replaced) parameters.delete(name)
   parameters.set('limit', String(limit))
   parameters.set('cursor', cursor)
   return ['Link', `<${path}?${parameters}>; rel="next"`, 'IPAM-Next-Cursor', cursor]

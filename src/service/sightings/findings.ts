@@ -64,13 +64,23 @@ export async function readFindings(access: Access, network: Network, question: Q
   return { findings: found.slice(0, limit), hasMore: found.length > limit, lastScanMs }
 }
 
-/** @param only null = all that were scanned; a network also counts if it has only sightings */
-export async function summarizeScans(access: Access, only: Network | null): Promise<ScanSummary[]> {
+/**
+ * @param only null = all that were scanned; a network also counts if it has only sightings
+ * @param page in the order of the networks' ids; null for all
+ */
+export async function summarizeScans(
+  access: Access,
+  only: Network | null,
+  page: { readonly afterId: number; readonly limit: number } | null = null,
+): Promise<ScanSummary[]> {
   const { reads } = access.view
   const { sightings } = reads.plan
   const summaries: ScanSummary[] = []
   function* counting() {
-    for (const { networkId } of only ? [{ networkId: only.id }] : sightings.scans()) {
+    const all = only ? [only.id] : sightings.scans().map(({ networkId }) => networkId)
+    const ids = page === null ? all : all.filter(id => id > page.afterId).sort((a, b) => a - b)
+    for (const networkId of ids) {
+      if (summaries.length === page?.limit) return
       const network = reads.network(networkId)
       if (network === null || network.isOutside) continue
       const lastScanMs = sightings.scan(networkId)?.lastScanMs ?? null

@@ -191,6 +191,8 @@ export type PeriodQuery = {
   readonly vrfId: number | null
   /** Only periods that have ended, from as much of history as is indexed: a search does not wait for the rest. */
   readonly isForSearch: boolean
+  /** Continues after the period with this key. */
+  readonly after?: HostPeriod['key'] | undefined
   readonly limit: number
 }
 
@@ -199,6 +201,8 @@ export type PeriodEnd = (typeof periodEnds)[number]
 
 /** A time in which an allocation had a host name or MAC. */
 export type HostPeriod = {
+  /** Its place in the list, on every node: 0 and the allocation's id while it lasts, then 1 and the position of its end. */
+  readonly key: readonly [hasEnded: number, idOrPosition: number]
   /** The allocation as it last was in that time. */
   readonly image: Image
   /** null if the history that the caller sees does not show it. */

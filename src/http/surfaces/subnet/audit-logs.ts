@@ -1,6 +1,6 @@
 // GET /api/audit-logs: the whole change history, for managers and admins, with the values that each may read.
 
-import { AuditLog, auditLogFilters, auditLogJson } from '../../history/audit-logs.js'
+import { AuditLog, auditLogFilters, readAuditLog } from '../../history/audit-logs.js'
 import { defineRoute, type Route } from '../../route.js'
 
 const listAuditLogs = defineRoute({
@@ -15,7 +15,10 @@ const listAuditLogs = defineRoute({
   reads: 'in-handler',
   query: auditLogFilters,
   answers: { 200: { description: 'A page of results.', schema: AuditLog } },
-  handle: async (call, { query }) => ({ status: 200, body: await auditLogJson(call, query) }),
+  handle: async (call, { query }) => ({
+    status: 200,
+    body: (await readAuditLog(call, query)).json,
+  }),
 })
 
 export const auditLogRoutes: readonly Route[] = [listAuditLogs]

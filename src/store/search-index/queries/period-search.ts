@@ -87,7 +87,7 @@ export class PeriodSearch {
     const found: HostPeriod[] = []
     for (const candidate of this.#candidates(query, keys)) {
       tick()
-      const { change } = candidate
+      const { change, key } = candidate
       const seen = this.#seen(query, change)
       const image = seen?.before
       if (!image || (query.vrfId !== null && image.vrf_id !== query.vrfId)) continue
@@ -100,21 +100,28 @@ export class PeriodSearch {
         change.timeMs === undefined
           ? null
           : { timeMs: change.timeMs, reason: reasonOf(seen.after, field) }
-      if (found.push({ image, sinceMs, end }) === query.limit) break
+      if (found.push({ key, image, sinceMs, end }) === query.limit) break
     }
     return found
   }
 
-  *#candidates({ isForSearch }: PeriodQuery, keys: Keys): Generator<Candidate> {
+  *#candidates(
+    { isForSearch, after }: PeriodQuery,
+    keys: Keys,
+  ): Generator<Candidate & Pick<HostPeriod, 'key'>> {
+    const [hasEnded, last] = after ?? [0, Number.POSITIVE_INFINITY]
     const { anchorPosition, headPosition } = this.#chain.ends()
-    const ids = isForSearch ? [] : [...this.#named.all(keys), ...this.#withMac.all(keys)]
+    const ids =
+      isForSearch || hasEnded ? [] : [...this.#named.all(keys), ...this.#withMac.all(keys)]
     for (const id of newestFirst(ids)) {
-      const allocation = this.#rows.allocation(id)
-      if (allocation !== null) yield lasting(allocation, headPosition)
+      const allocation = id < last ? this.#rows.allocation(id) : null
+      if (allocation !== null) yield { ...lasting(allocation, headPosition), key: [0, id] }
     }
     for (const position of newestFirst(this.#losses.all(keys))) {
+      if (hasEnded && position >= last) continue
       const change = position > anchorPosition ? this.#chain.at(position) : null
-      if (change !== null) yield { change, position, place: this.#placeAt.get(position) }
+      if (change !== null)
+        yield { change, position, place: this.#placeAt.get(position), key: [1, position] }
     }
   }
 

@@ -15,6 +15,8 @@ import {
 import { jsonWriter } from '../../../answer/json-writer.js'
 import { addExactTexts, largeCount, withExactSchemas } from '../../../answer/large-counts.js'
 import { noExtraFields } from '../../../answer/schema-parts.js'
+import { AddressCursors } from '../../../lists/address-cursors.js'
+import { cursorParameter } from '../../../lists/key-cursors.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { requireAddressIn } from '../networks/network-addresses.js'
 import { findNetwork } from './lookups.js'
@@ -41,6 +43,7 @@ const AddressList = Type.Object(
   { title: 'AddressList', ...noExtraFields },
 )
 const writeList = jsonWriter(AddressList)
+const cursors = new AddressCursors('address-list', ['from'])
 
 const listAddresses = defineRoute({
   method: 'GET',
@@ -69,6 +72,7 @@ const listAddresses = defineRoute({
     ),
     from: Type.Optional(Type.String({ maxLength: 64, description: 'Where the page starts.' })),
     limit: Type.Optional(Type.Integer({ minimum: 1, maximum: LIMIT_MAX, default: LIMIT })),
+    cursor: cursorParameter,
   }),
   answers: { 200: { description: 'A page, in address order.', schema: AddressList } },
   handle: async (call, { query }) => {
@@ -76,7 +80,9 @@ const listAddresses = defineRoute({
     const network = findNetwork(call)
     const { state, limit = LIMIT } = query
     const q = query.q?.trim() ?? ''
-    const from = query.from === undefined ? network.first : requireAddressIn(network, query.from)
+    const from =
+      cursors.read(query, network) ??
+      (query.from === undefined ? network.first : requireAddressIn(network, query.from))
     const matches = matcherOf(q, state, call.app.nowMs())
     const found: Occupant[] = []
     const isDone = () => state === 'free' || found.length > limit
@@ -96,7 +102,7 @@ const listAddresses = defineRoute({
         .map(({ first, last }) => ({ first: text(first), last: text(last) })),
       next: next === undefined ? null : text(next),
     })
-    return { status: 200, body }
+    return { status: 200, body, headers: cursors.headers(call, network, next, limit) }
   },
 })
 

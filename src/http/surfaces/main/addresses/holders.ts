@@ -21,6 +21,7 @@ import {
 } from '../../../answer/schema-parts.js'
 import { holderName } from '../../../commands/holder-fields.js'
 import { submit } from '../../../commands/submit.js'
+import { cursorParameter, invalidCursorError, KeyCursors } from '../../../lists/key-cursors.js'
 import { parseId, requireId } from '../../../request/ids.js'
 import { poolNotFound } from '../../../request/pool-names.js'
 import { defineRoute, type Route } from '../../../route.js'
@@ -57,6 +58,8 @@ const HolderList = Type.Object(
   { title: 'HolderList', ...noExtraFields },
 )
 
+const cursors = new KeyCursors<[string]>('holders', [''], ['after'])
+
 const listHolders = defineRoute({
   method: 'GET',
   paths: [PATH],
@@ -71,6 +74,7 @@ const listHolders = defineRoute({
     name: Type.Optional(holderName),
     ...place,
     after,
+    cursor: cursorParameter,
     limit: Type.Optional(Type.Integer({ minimum: 1, maximum: HOLDERS_PER_COMMAND })),
   }),
   answers: { 200: { description: 'One page.', schema: HolderList } },
@@ -80,15 +84,19 @@ const listHolders = defineRoute({
     // No network has the id 0, so a malformed one matches nothing, as an unknown one does.
     const networkId = id === undefined ? null : (parseId('Network', id) ?? 0)
     const filter = { prefix, name, networkId, ...(pool === undefined ? {} : inPool(pool, reads)) }
-    const page = { after: readCursor(query.after, name ?? prefix ?? ''), limit: limit + 1 }
-    const entries = reads.holderPage(filter, page)
+    const start = name ?? prefix ?? ''
+    const [position = readCursor(query.after, start)] = cursors.read(query) ?? []
+    if (position !== null && !isPositionUnder(position, start))
+      throw invalidCursorError(query.cursor)
+    const entries = reads.holderPage(filter, { after: position, limit: limit + 1 })
     const last = entries.length > limit ? entries[limit - 1] : undefined
     const body = {
       holders: entries.slice(0, limit).map(entry => Holder.toObject(entry, heldBy(entry, reads))),
       next: writeCursor(last === undefined ? null : holderCursor(last)),
       revision: call.view.appliedIndex(),
     }
-    return { status: 200, body: JSON.stringify(body) }
+    const headers = cursors.headers(call, last ? [holderCursor(last)] : null, limit)
+    return { status: 200, body: JSON.stringify(body), headers }
   },
 })
 
@@ -195,8 +203,12 @@ function writeCursor(cursor: string | null): string | null {
 function readCursor(text: string | undefined, prefix: string): string | null {
   if (text === undefined) return null
   const cursor = Buffer.from(text, 'base64url').toString()
-  if (parseHolderCursor(cursor)?.name.startsWith(prefix)) return cursor
+  if (isPositionUnder(cursor, prefix)) return cursor
   throw invalidValueError('after', text, 'it must be the `next` of an answer to the same request')
+}
+
+function isPositionUnder(position: string, prefix: string): boolean {
+  return parseHolderCursor(position)?.name.startsWith(prefix) ?? false
 }
 
 export const holderRoutes: readonly Route[] = [listHolders, releaseHolder, keepHolders]

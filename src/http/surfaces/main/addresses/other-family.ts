@@ -1,4 +1,6 @@
 // A host's address and a network's counterparts in the other family, and the warning when a write takes only one address.
+
+import { Type } from '@sinclair/typebox'
 import {
   formatAddress,
   type TransactionStep,
@@ -15,6 +17,7 @@ import { hostNameRuleOf } from '../../../access/host-name-rule.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
 import { type CommandResult, submit } from '../../../commands/submit.js'
+import { KeyCursors, keyPageParameters } from '../../../lists/key-cursors.js'
 import { notFound, requireId } from '../../../request/ids.js'
 import { defineRoute, type Route } from '../../../route.js'
 import * as views from '../views.js'
@@ -42,6 +45,8 @@ const otherAddress = defineRoute({
   },
 })
 
+const cursors = new KeyCursors<[networkId: number]>('other-family', [0])
+
 const otherNetworks = defineRoute({
   method: 'GET',
   paths: ['/api/v1/networks/:id/other-family'],
@@ -54,10 +59,21 @@ const otherNetworks = defineRoute({
   scoped: true,
   exampleId: 'net-1',
   reads: true,
-  answers: { 200: { description: 'Networks of its VRF.', schema: listOf(views.Network.schema) } },
-  handle: call => {
+  query: Type.Object(keyPageParameters),
+  answers: {
+    200: {
+      description: 'Networks of its VRF. Pages are sorted by id.',
+      schema: listOf(views.Network.schema),
+    },
+  },
+  handle: (call, { query }) => {
     const others = otherFamilyNetworksOf(findRealNetwork(call), call.view.reads)
-    return { status: 200, body: `[${others.map(other => networkJson(call, other)).join(',')}]` }
+    const { rows, headers } = cursors.page(call, query, others, ({ id }) => [id])
+    return {
+      status: 200,
+      body: `[${rows.map(other => networkJson(call, other)).join(',')}]`,
+      headers,
+    }
   },
 })
 

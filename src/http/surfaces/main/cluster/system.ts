@@ -19,6 +19,12 @@ import {
   shownActions,
 } from '../../../history/action-list.js'
 import { AuditEntry, auditEntry } from '../../../history/events.js'
+import {
+  ChangeCursors,
+  findShownChanges,
+  type RenderedChange,
+} from '../../../lists/change-pages.js'
+import { cursorParameter } from '../../../lists/key-cursors.js'
 import { dateOrTimeSchema, parsePeriodStartMs } from '../../../request/dates.js'
 import { defineRoute, type Route, type Starting } from '../../../route.js'
 import { listChanges } from '../history/changes.js'
@@ -76,6 +82,8 @@ const AUDIT_LIMIT_MAX = 10_000
 /** Changes read per batch, yielding to the event loop between batches. */
 const AUDIT_BATCH_SIZE = 250
 
+const cursors = new ChangeCursors('audit')
+
 const audit = defineRoute({
   method: 'GET',
   paths: ['/api/v1/audit'],
@@ -89,6 +97,7 @@ const audit = defineRoute({
     limit: Type.Optional(
       Type.Integer({ minimum: 1, maximum: AUDIT_LIMIT_MAX, default: AUDIT_LIMIT }),
     ),
+    cursor: cursorParameter,
     since: Type.Optional(dateOrTimeSchema),
     revision: revisionParameter('Only the changes of this revision.'),
     group_by: groupByParameter('Lists one entry for each revision, which describes all of it.'),
@@ -96,52 +105,52 @@ const audit = defineRoute({
   answers: { 200: { description: 'Newest first.', schema: Type.Array(AuditEntry.schema) } },
   handle: async (call, { query }) => {
     const { limit = AUDIT_LIMIT, since, revision } = query
-    // `since` may be a date or a time; a date means its first millisecond.
-    const sinceMs = since === undefined ? 0 : parsePeriodStartMs('since', since)
-    const search: ChangeQuery = {
+    const filter: ChangeQuery = {
       ...ANY_CHANGE,
       actions: shownActions,
-      fromMs: since === undefined ? null : sinceMs,
+      // `since` may be a date or a time; a date means its first millisecond.
+      fromMs: since === undefined ? null : parsePeriodStartMs('since', since),
       ...(revision !== undefined && inRevision(revision)),
-      limit,
+      limit: limit + 1,
     }
-    let entries: string[]
+    const search = cursors.narrow(filter, query)
+    let entries: RenderedChange[]
     if (query.group_by) entries = await latestActions(call, search)
-    else if (revision !== undefined) entries = await matchingEntries(call, search)
-    else entries = await latestEntries(call, limit, sinceMs)
-    return { status: 200, body: `[${entries.join(',')}]` }
+    else if (revision !== undefined) entries = await findShownChanges(call, search, auditEntry)
+    else entries = await latestEntries(call, search)
+    return { status: 200, ...cursors.page(call, entries, limit) }
   },
 })
 
-async function latestActions(call: Call, search: ChangeQuery): Promise<string[]> {
-  const entries: string[] = []
+async function latestActions(call: Call, search: ChangeQuery): Promise<RenderedChange[]> {
+  const entries: RenderedChange[] = []
   for (let query = search; ; ) {
     const page = await withSignal(call, signal => readActions(call.access, query, signal))
     const headlines = page.actions.map(headlineOf)
-    entries.push(...headlines.flatMap(headline => auditEntry(headline) ?? []))
+    for (const headline of headlines) {
+      const json = auditEntry(headline)
+      if (json !== null) entries.push({ position: { revision: headline.revision, n: 0 }, json })
+    }
     const last = headlines.at(-1)
-    const limit = query.limit - headlines.length
+    const limit = search.limit - entries.length
     if (last === undefined || !page.hasMore || limit === 0) return entries
     query = { ...query, limit, olderThan: { revision: last.revision, n: 0 } }
   }
 }
 
-async function matchingEntries(call: Call, query: ChangeQuery): Promise<string[]> {
-  const { rows } = await withSignal(call, signal => call.view.searchIndex.changes(query, signal))
-  return rows.flatMap(row => auditEntry(row) ?? [])
-}
-
-async function latestEntries(call: Call, limit: number, sinceMs: number): Promise<string[]> {
-  if (call.access.rights?.visible) return latestInScope(call, limit, sinceMs)
-  const entries: string[] = []
-  let before: ChangePosition | null = null
+async function latestEntries(call: Call, search: ChangeQuery): Promise<RenderedChange[]> {
+  // Most of history may be hidden from this caller, and only the index can skip that.
+  if (call.access.rights?.visible)
+    return findShownChanges(call, { ...search, actions: null }, auditEntry)
+  const entries: RenderedChange[] = []
+  let before: ChangePosition | null = search.olderThan ?? null
   for (;;) {
     const rows = call.view.reads.changesBefore(before, AUDIT_BATCH_SIZE)
     for (const row of rows) {
-      if (row.timeMs < sinceMs) return entries
-      const entry = auditEntry(row)
-      if (entry !== null) entries.push(entry)
-      if (entries.length === limit) return entries
+      if (row.timeMs < (search.fromMs ?? 0)) return entries
+      const json = auditEntry(row)
+      if (json !== null) entries.push({ position: row, json })
+      if (entries.length === search.limit) return entries
     }
     const last = rows.at(-1)
     if (last === undefined || rows.length < AUDIT_BATCH_SIZE || call.response.destroyed)
@@ -150,21 +159,6 @@ async function latestEntries(call: Call, limit: number, sinceMs: number): Promis
     before = { revision: last.revision, n: last.n }
     await new Promise(resolve => setImmediate(resolve))
   }
-}
-
-/** Most of history may be hidden, and only the index can skip that. */
-async function latestInScope(call: Call, limit: number, fromMs: number): Promise<string[]> {
-  const any = { userId: null, actions: null, entities: null, address: null, beforeMs: null }
-  // A set, as changes that are made between two pages make some appear twice.
-  const entries = new Set<string>()
-  for (let skip = 0; entries.size < limit; ) {
-    const query = { ...any, fromMs, skip, limit: limit - entries.size }
-    const { rows } = await withSignal(call, signal => call.view.searchIndex.changes(query, signal))
-    if (rows.length === 0) break
-    for (const entry of rows.flatMap(row => auditEntry(row) ?? [])) entries.add(entry)
-    skip += rows.length
-  }
-  return [...entries]
 }
 
 export const systemRoutes: readonly Route[] = [health, audit, listChanges]

@@ -4,6 +4,7 @@ import { dhcpOf, fillOfScope, isDhcpOn, type Network } from '../../../../ledger/
 import { visitInSlices } from '../../../../service/index.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
+import { KeyCursors, keyPageParameters } from '../../../lists/key-cursors.js'
 import { defineRoute } from '../../../route.js'
 import {
   ancestorsOf,
@@ -30,7 +31,10 @@ const Selection = Type.Object({
         'Return only this many of the scopes that agree in not_served_code, fill, and whether they are unsure or all addresses answer. `omitted` counts the rest.',
     }),
   ),
+  ...keyPageParameters,
 })
+
+const cursors = new KeyCursors<[networkId: number]>('dhcp-scopes', [0])
 
 export const listDhcpScopes = defineRoute({
   method: 'GET',
@@ -44,18 +48,39 @@ export const listDhcpScopes = defineRoute({
   scoped: true,
   reads: true,
   query: Selection,
-  answers: { 200: { description: 'The fullest first.', schema: listOf(DhcpScope.schema) } },
+  answers: {
+    200: {
+      description:
+        'The fullest first. Pages are sorted by network id, as leases would reorder them during a walk.',
+      schema: listOf(DhcpScope.schema),
+    },
+  },
   handle: async (call, { query }) => {
-    const all = await fullestFirst(call, await selectNetworks(call, query))
-    const listed = query.per_state === undefined ? all : firstOfEachState(all, query.per_state)
+    const { rows: listed, headers } = await listScopes(call, query)
     const rendered: string[] = []
     await visitInSlices(call.access, listed, context => {
       const scope = dhcpOf(context.network)
       if (scope !== null) rendered.push(DhcpScope.toJson(scope, context))
     })
-    return { status: 200, body: `[${rendered.join()}]` }
+    return { status: 200, body: `[${rendered.join()}]`, headers }
   },
 })
+
+async function listScopes(
+  call: Call,
+  query: Static<typeof Selection>,
+): Promise<{ readonly rows: readonly Listed[]; readonly headers: string[] }> {
+  const networks = await selectNetworks(call, query)
+  if (query.per_state !== undefined) {
+    const sample = firstOfEachState(await fullestFirst(call, networks), query.per_state)
+    return cursors.page(call, query, sample, ({ network }) => [network.id])
+  }
+  if (query.limit === undefined && query.cursor === undefined)
+    return { rows: await fullestFirst(call, networks), headers: [] }
+  const scopes = [...networks].filter(({ dhcp }) => dhcp !== undefined)
+  const { rows, headers } = cursors.page(call, query, scopes, ({ id }) => [id])
+  return { rows: await contextsOf(call, rows), headers }
+}
 
 async function selectNetworks(
   call: Call,
@@ -82,11 +107,16 @@ async function selectNetworks(
 }
 
 /** Leaves out the networks that have no scope. */
-async function fullestFirst(call: Call, networks: Iterable<Network>): Promise<Listed[]> {
+async function contextsOf(call: Call, networks: Iterable<Network>): Promise<Listed[]> {
   const listed: Listed[] = []
   await visitInSlices(call.access, networks, network => {
     if (network.dhcp !== undefined) listed.push(scopeContext(call, network))
   })
+  return listed
+}
+
+async function fullestFirst(call: Call, networks: Iterable<Network>): Promise<Listed[]> {
+  const listed = await contextsOf(call, networks)
   const freeShare = ({ tightest: { size, free } }: Listed): number => (size === 0 ? 1 : free / size)
   return listed.sort((a, b) => freeShare(a) - freeShare(b))
 }

@@ -8,13 +8,15 @@ import {
   formatAddress,
   parseAddress,
 } from '../../../../ledger/index.js'
-import { historyStartMs, whoHad } from '../../../../service/index.js'
+import { type ChangeQuery, historyStartMs, whoHad } from '../../../../service/index.js'
 import { invalidValueError } from '../../../answer/api-error.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import { timestamp, timestampOrNull } from '../../../answer/timestamps.js'
 import { withSignal } from '../../../call-signal.js'
 import { WatchEvent, watchEvent } from '../../../history/events.js'
 import { addressChangeFilter, vrfHistoryFilter } from '../../../lists/address-changes.js'
+import { ChangeCursors, findShownChanges } from '../../../lists/change-pages.js'
+import { cursorParameter } from '../../../lists/key-cursors.js'
 import { dateOrTimeSchema, parsePeriodEndMs, parsePeriodStartMs } from '../../../request/dates.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { vrfName } from '../schemas.js'
@@ -31,6 +33,8 @@ const atSchema = Type.String({
   description: 'A time, a date (its start, in UTC) or `now`. The answer is then an AddressTenure.',
 })
 
+const cursors = new ChangeCursors('address-history')
+
 const addressHistory = defineRoute({
   method: 'GET',
   paths: ['/api/v1/addresses/:ip/history'],
@@ -44,6 +48,7 @@ const addressHistory = defineRoute({
   reads: 'in-handler',
   query: Type.Object({
     limit: Type.Optional(Type.Integer({ minimum: 1, maximum: LIMIT_MAX, default: LIMIT })),
+    cursor: cursorParameter,
     vrf: Type.Optional(vrfName),
     at: Type.Optional(atSchema),
   }),
@@ -62,19 +67,22 @@ const addressHistory = defineRoute({
     const nowMs = call.app.nowMs()
     const atMs = query.at === undefined ? null : parsePastMs(query.at, nowMs)
     const { vrfId = DEFAULT_VRF_ID } = vrfHistoryFilter(call, query.vrf)
-    const changeQuery = {
+    const { limit = LIMIT } = query
+    const changeQuery: ChangeQuery = {
       ...addressChangeFilter,
       vrfId,
       address,
       beforeMs: atMs === null ? null : atMs + 1,
       skip: 0,
-      limit: query.limit ?? LIMIT,
+      limit: limit + 1,
     }
-    const { rows } = await withSignal(call, signal =>
-      call.view.searchIndex.changes(changeQuery, signal),
+    const changes = await findShownChanges(
+      call,
+      cursors.narrow(changeQuery, query),
+      change => watchEvent(change)?.json ?? null,
     )
-    const events = `[${rows.flatMap(row => watchEvent(row)?.json ?? []).join(',')}]`
-    if (query.at === undefined) return { status: 200, body: events }
+    const { body: events, headers } = cursors.page(call, changes, limit)
+    if (query.at === undefined) return { status: 200, body: events, headers }
     const question = { vrfId, address, atMs }
     const tenure = await withSignal(call, signal => whoHad(call.access, question, signal))
     const { reads } = call.view
@@ -90,7 +98,7 @@ const addressHistory = defineRoute({
       history_starts_at: timestampOrNull(historyStartMs(call.access)),
       changes: JSON.parse(events),
     }
-    return { status: 200, body: JSON.stringify(answer) }
+    return { status: 200, body: JSON.stringify(answer), headers }
   },
 })
 

@@ -12,6 +12,7 @@ import { idSchema, listOf, stringOrNull } from '../../../answer/schema-parts.js'
 import { nullableTimestampField, view } from '../../../answer/view.js'
 import { withSignal } from '../../../call-signal.js'
 import { vrfHistoryFilter } from '../../../lists/address-changes.js'
+import { cursorParameter, KeyCursors } from '../../../lists/key-cursors.js'
 import { formatId } from '../../../request/ids.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { vrfName } from '../schemas.js'
@@ -49,6 +50,8 @@ export function hostOf(text: string): { readonly name: string; readonly mac: str
   return { name: text.trim(), mac: word?.type === 'mac' ? word.mac : null }
 }
 
+const cursors = new KeyCursors<Period['key']>('host-history', [0, 0])
+
 const hostHistory = defineRoute({
   method: 'GET',
   paths: ['/api/v1/host-history'],
@@ -68,6 +71,7 @@ const hostHistory = defineRoute({
     }),
     vrf: Type.Optional(vrfName),
     limit: Type.Optional(Type.Integer({ minimum: 1, maximum: LIMIT_MAX, default: LIMIT })),
+    cursor: cursorParameter,
   }),
   answers: {
     200: {
@@ -75,16 +79,20 @@ const hostHistory = defineRoute({
       schema: listOf(HostPeriod.schema),
     },
   },
-  handle: async (call, { query: { q, vrf, limit = LIMIT } }) => {
+  handle: async (call, { query }) => {
+    const { q, vrf, limit = LIMIT } = query
+    const after = cursors.read(query) ?? undefined
     const host = hostOf(q)
     if (host.mac === null && MEANT_AS_MAC.test(host.name))
       throw invalidValueError('q', q, 'a MAC address has six pairs of hexadecimal digits')
     await call.awaitRead()
     const vrfId = vrf === undefined ? null : (vrfHistoryFilter(call, vrf).vrfId ?? null)
-    const query = { ...host, vrfId, limit, isForSearch: false }
-    const periods = await withSignal(call, signal => call.view.searchIndex.periods(query, signal))
-    const rows = periods.map(period => HostPeriod.toJson(period, call.view.reads))
-    return { status: 200, body: `[${rows.join(',')}]` }
+    const search = { ...host, vrfId, after, limit: limit + 1, isForSearch: false }
+    const periods = await withSignal(call, signal => call.view.searchIndex.periods(search, signal))
+    const rows = periods.slice(0, limit).map(period => HostPeriod.toJson(period, call.view.reads))
+    const last = periods.length > limit ? periods[limit - 1] : undefined
+    const headers = cursors.headers(call, last?.key ?? null, limit)
+    return { status: 200, body: `[${rows.join(',')}]`, headers }
   },
 })
 

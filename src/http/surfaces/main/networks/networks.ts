@@ -9,6 +9,7 @@ import { listOf } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
 import { REPEATED } from '../../../commands/holder-fields.js'
 import { submit } from '../../../commands/submit.js'
+import { KeyCursors, keyPageParameters } from '../../../lists/key-cursors.js'
 import { formatId, notFound, requireId } from '../../../request/ids.js'
 import {
   ifMatchRevision,
@@ -35,6 +36,8 @@ import { submitNetworkPatch, submitNewNetwork } from './network-writes.js'
 
 const tag = 'Networks'
 
+const outsideCursors = new KeyCursors<[vrfId: number, family: number]>('outside', [0, 0])
+
 const listOutside = defineRoute({
   method: 'GET',
   paths: ['/api/v1/networks/outside'],
@@ -46,12 +49,20 @@ const listOutside = defineRoute({
   permission: 'read',
   scoped: true,
   reads: true,
-  query: Type.Object({ vrf: Type.Optional(schemas.vrfName) }),
+  query: Type.Object({ vrf: Type.Optional(schemas.vrfName), ...keyPageParameters }),
   answers: { 200: { description: 'Hidden networks.', schema: listOf(views.Network.schema) } },
   handle: (call, { query }) => {
     const { plan } = call.view.reads
     const hidden = vrfsNamed(call, query.vrf).flatMap(({ id }) => plan.outsideNetworks(id))
-    return { status: 200, body: `[${hidden.map(network => networkJson(call, network)).join(',')}]` }
+    const { rows, headers } = outsideCursors.page(call, query, hidden, ({ vrfId, family }) => [
+      vrfId,
+      family,
+    ])
+    return {
+      status: 200,
+      body: `[${rows.map(network => networkJson(call, network)).join(',')}]`,
+      headers,
+    }
   },
 })
 

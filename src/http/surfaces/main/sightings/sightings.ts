@@ -29,6 +29,8 @@ import {
   submit,
   throwWithoutStep,
 } from '../../../commands/submit.js'
+import { AddressCursors } from '../../../lists/address-cursors.js'
+import { cursorParameter, KeyCursors, keyPageParameters } from '../../../lists/key-cursors.js'
 import { PAGE_LIMIT_MAX } from '../../../options.js'
 import { formatId, notFound, requireId } from '../../../request/ids.js'
 import { ifMatchTags, revisionsOf } from '../../../request/request-headers.js'
@@ -43,6 +45,8 @@ import * as bodies from './sighting-views.js'
 const tag = 'Discovery'
 const PATH = '/api/v1/networks/:id/sightings'
 const EXAMPLE_IP = '10.0.0.240'
+const sightingCursors = new AddressCursors('sightings', ['after'])
+const summaryCursors = new KeyCursors<[networkId: number]>('sighting-summary', [0])
 const ok = (body: object): Answer => ({ status: 200, body: JSON.stringify(body) })
 
 const report = defineRoute({
@@ -110,6 +114,7 @@ const summary = defineRoute({
         description: 'Only this one, even if no scan covered it.',
       }),
     ),
+    ...keyPageParameters,
   }),
   answers: {
     200: {
@@ -120,11 +125,17 @@ const summary = defineRoute({
       ),
     },
   },
-  handle: async (call, { query: { network_id: id } }) => {
+  handle: async (call, { query }) => {
     const { reads } = call.view
+    const { network_id: id } = query
     const only = id ? (reads.network(requireId('Network', id)) ?? notFound('Network', id)) : null
-    const found = await summarizeScans(call.access, only)
-    return ok({ networks: found.map(one => bodies.ScannedNetwork.toObject(one, call.view.reads)) })
+    const [afterId = 0] = summaryCursors.read(query) ?? []
+    const isPage = query.limit !== undefined || query.cursor !== undefined
+    const wanted = { afterId, limit: (query.limit ?? call.app.options.pageLimit) + 1 }
+    const found = await summarizeScans(call.access, only, isPage ? wanted : null)
+    const { rows, headers } = summaryCursors.page(call, query, found, ({ network }) => [network.id])
+    const networks = rows.map(one => bodies.ScannedNetwork.toObject(one, call.view.reads))
+    return { ...ok({ networks }), headers }
   },
 })
 
@@ -145,22 +156,29 @@ const list = defineRoute({
     last: bound('Up to this address.'),
     after: bound('`next` of the page before.'),
     limit: Type.Optional(Type.Integer({ minimum: 1, maximum: PAGE_LIMIT_MAX })),
+    cursor: cursorParameter,
   }),
   answers: { 200: { description: 'A page, by address.', schema: bodies.SightingPage } },
   handle: async (call, { query }) => {
     const network = findRealNetwork(call)
     const given = (field: 'first' | 'last' | 'after') =>
       query[field] === undefined ? null : addressIn(network, field, query[field]).value
-    const [first, after] = [given('first') ?? network.first, given('after') ?? -1n]
+    const first = given('first') ?? network.first
+    const after = sightingCursors.read(query, network) ?? given('after') ?? -1n
+    const { limit = PAGE_LIMIT_MAX } = query
     const { findings, hasMore, lastScanMs } = await readFindings(call.access, network, {
       first: after < first ? first : after + 1n,
       last: given('last') ?? networkRange(network).last,
-      limit: query.limit ?? PAGE_LIMIT_MAX,
+      limit,
       isWanted: verdict => !query.verdict || query.verdict === bodies.verdictNames[verdict],
     })
     const sightings = findings.map(finding => bodies.Sighting.toObject(finding))
     const next = hasMore ? sightings.at(-1)?.ip : null
-    return ok({ sightings, next, last_scan_at: timestampOrNull(lastScanMs) })
+    const last = hasMore ? findings.at(-1)?.address.value : undefined
+    return {
+      ...ok({ sightings, next, last_scan_at: timestampOrNull(lastScanMs) }),
+      headers: sightingCursors.headers(call, network, last, limit),
+    }
   },
 })
 

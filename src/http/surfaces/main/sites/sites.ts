@@ -1,4 +1,6 @@
 // GET /api/v1/sites: lists the values of the label `site`, and shows what belongs to one of them.
+
+import { Type } from '@sinclair/typebox'
 import { labelForm } from '../../../../ledger/index.js'
 import { valueAt } from '../../../../lib/index.js'
 import {
@@ -20,6 +22,7 @@ import {
   namesOfTag,
   valueOfEntry,
 } from '../../../commands/catalogue-entries.js'
+import { KeyCursors, keyPageParameters } from '../../../lists/key-cursors.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { ErrorBody } from '../schemas.js'
 import { type NamedSite, Site, SiteSummary } from './site-views.js'
@@ -34,19 +37,26 @@ const common = {
   reads: true,
 } as const
 
+const cursors = new KeyCursors<[slug: string, name: string]>('sites', ['', ''])
+
 const listSites = defineRoute({
   ...common,
   paths: ['/api/v1/sites'],
   id: 'listSites',
   summary: 'List sites',
   description: 'The figures count only the networks that the caller may see.',
+  query: Type.Object(keyPageParameters),
   answers: { 200: { description: 'Sorted by slug.', schema: listOf(SiteSummary.schema) } },
-  handle: async call => {
+  handle: async (call, { query }) => {
+    const { rows, headers } = cursors.page(call, query, await readRows(call), ({ site }) => [
+      site.slug,
+      site.name,
+    ])
     const rendered: string[] = []
-    await visitInSlices(call.access, await readRows(call), row => {
+    await visitInSlices(call.access, rows, row => {
       rendered.push(SiteSummary.toJson(row.site, row))
     })
-    return sendCompressed(call, `[${rendered.join()}]`, [])
+    return sendCompressed(call, `[${rendered.join()}]`, headers)
   },
 })
 
