@@ -168,7 +168,7 @@ export { previewTakeOver, withoutTheirRanges } from './dhcp/take-over/take-over.
 export { type TakenWire, wiresToTakeOver } from './dhcp/take-over/wires.js'
 export { LEFT_OUT_SHOWN_MAX, leftOutRecordsOf } from './dns/left-out-records.js'
 export { keyWithSecret, newKeySecret, otherZonesOfKey, standingOfKey } from './dns/zone-keys.js'
-export { cidrOfWord, listZones } from './dns/zone-list.js'
+export { cidrOfWord, indexAfterZone, listZones } from './dns/zone-list.js'
 export { type PublishedName, readPublishedNames, readSortedNames } from './dns/zone-names.js'
 export {
   requireZone,

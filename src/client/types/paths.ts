@@ -617,6 +617,7 @@ export type Paths = {
       }
       query?: {
         readonly limit?: number | undefined
+        readonly cursor?: string | undefined
         readonly vrf?: string | undefined
         readonly at?: string | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
@@ -841,6 +842,7 @@ export type Paths = {
     GET: {
       query?: {
         readonly limit?: number | undefined
+        readonly cursor?: string | undefined
         readonly since?: string | undefined
         readonly revision?: number | undefined
         readonly group_by?: 'revision' | undefined
@@ -888,6 +890,8 @@ export type Paths = {
         readonly revision?: number | undefined
         readonly before_revision?: number | undefined
         readonly group_by?: 'revision' | undefined
+        readonly limit?: number | undefined
+        readonly cursor?: string | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
         readonly min_revision?: number | undefined
@@ -1091,6 +1095,8 @@ export type Paths = {
         readonly worst_in?: string | undefined
         readonly any?: boolean | undefined
         readonly per_state?: number | undefined
+        readonly limit?: number | undefined
+        readonly cursor?: string | undefined
         readonly vrf?: string | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
@@ -1298,6 +1304,7 @@ export type Paths = {
         readonly network_id?: string | undefined
         readonly pool?: string | undefined
         readonly after?: string | undefined
+        readonly cursor?: string | undefined
         readonly limit?: number | undefined
         readonly vrf?: string | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
@@ -1331,6 +1338,7 @@ export type Paths = {
         readonly q: string
         readonly vrf?: string | undefined
         readonly limit?: number | undefined
+        readonly cursor?: string | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
         readonly min_revision?: number | undefined
@@ -1969,6 +1977,8 @@ export type Paths = {
     GET: {
       query?: {
         readonly vrf?: string | undefined
+        readonly limit?: number | undefined
+        readonly cursor?: string | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
         readonly min_revision?: number | undefined
@@ -1994,6 +2004,7 @@ export type Paths = {
         readonly nearly_full?: boolean | undefined
         readonly near?: string | undefined
         readonly limit?: number | undefined
+        readonly cursor?: string | undefined
         readonly outline?: boolean | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
@@ -2074,6 +2085,7 @@ export type Paths = {
           | undefined
         readonly from?: string | undefined
         readonly limit?: number | undefined
+        readonly cursor?: string | undefined
         readonly vrf?: string | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
@@ -2237,6 +2249,8 @@ export type Paths = {
         id: string | number
       }
       query?: {
+        readonly limit?: number | undefined
+        readonly cursor?: string | undefined
         readonly vrf?: string | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
@@ -2269,6 +2283,7 @@ export type Paths = {
         readonly last?: string | undefined
         readonly after?: string | undefined
         readonly limit?: number | undefined
+        readonly cursor?: string | undefined
         readonly vrf?: string | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
@@ -2695,6 +2710,8 @@ export type Paths = {
     GET: {
       query?: {
         readonly network_id?: string | undefined
+        readonly limit?: number | undefined
+        readonly cursor?: string | undefined
         readonly vrf?: string | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
@@ -2706,6 +2723,8 @@ export type Paths = {
   '/api/v1/sites': {
     GET: {
       query?: {
+        readonly limit?: number | undefined
+        readonly cursor?: string | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
         readonly min_revision?: number | undefined

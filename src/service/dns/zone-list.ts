@@ -86,6 +86,23 @@ function overlapTest(cidr: Cidr): ZoneTest {
   return ({ cidrs }) => cidrs().some(own => cidrContains(own, cidr) || cidrContains(cidr, own))
 }
 
+function orderKeyOf(name: string): string {
+  // The name itself separates `a1` from `a01`, so that no two zones have the same key.
+  return `${Number(isReverseName(name))}${nameOrderKey(name)}\n${name}`
+}
+
+/** @param zones sorted by name @returns the index of the first zone that sorts after `name`, which need not exist */
+export function indexAfterZone(zones: readonly Zone[], name: string): number {
+  const key = orderKeyOf(name)
+  let [from, to] = [0, zones.length]
+  while (from < to) {
+    const middle = (from + to) >> 1
+    if (orderKeyOf(zones[middle]?.name ?? '') <= key) from = middle + 1
+    else to = middle
+  }
+  return from
+}
+
 async function sortedByName(access: Access, zones: readonly Zone[]): Promise<Zone[]> {
   const table = access.view.reads.zones()
   const keys = orderKeys.get(table) ?? new Map<number, string>()
@@ -94,7 +111,7 @@ async function sortedByName(access: Access, zones: readonly Zone[]): Promise<Zon
   if (isMostlyOfDeletedZones) keys.clear()
   const keyed: { readonly key: string; readonly zone: Zone }[] = []
   await visitInSlices(access, zones, zone => {
-    const key = keys.get(zone.id) ?? `${Number(isReverseName(zone.name))}${nameOrderKey(zone.name)}`
+    const key = keys.get(zone.id) ?? orderKeyOf(zone.name)
     keys.set(zone.id, key)
     keyed.push({ key, zone })
   })

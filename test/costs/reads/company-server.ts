@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { Agent, type IncomingMessage, request } from 'node:http'
 import { Sealer, systemRandom } from '../../../src/auth/index.js'
-import { Harness } from '../../http/harness.js'
+import { type Reply as CheckedReply, Harness } from '../../http/harness.js'
 import { OfficeHarness, rotateKey } from '../../http/subnet/office.js'
 import { generateCompany, type Site, type SiteSize } from '../../support/company.js'
 import { StoreGateway } from '../../support/store-gateway.js'
@@ -51,7 +51,13 @@ export class CompanyServer {
   ): Promise<ReturnType<typeof JSON.parse>> {
     const { status, text } = await this.send('admin', method, path, body)
     if (status >= 300) throw new Error(`${method} ${path}: ${status} ${text}`)
-    return JSON.parse(text)
+    return text === '' ? null : JSON.parse(text)
+  }
+
+  /** Reads as the caller, and checks the response against the OpenAPI document. */
+  get(caller: Caller, path: string): Promise<CheckedReply> {
+    const headers = { authorization: `Bearer ${this.#tokens[caller]}` }
+    return this.harness.call('GET', path, undefined, headers)
   }
 
   /** This server has no leader that would advance the import. */

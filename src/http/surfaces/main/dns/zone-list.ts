@@ -1,18 +1,23 @@
 // GET /api/v1/zones: the whole list of zones, or a filtered page of it.
 import { type Static, Type } from '@sinclair/typebox'
 import type { Cidr, Zone as ZoneRow } from '../../../../ledger/index.js'
-import { cidrOfWord, listZones, Refused, searchTerms } from '../../../../service/index.js'
+import {
+  cidrOfWord,
+  indexAfterZone,
+  listZones,
+  Refused,
+  searchTerms,
+} from '../../../../service/index.js'
 import { invalidValueError } from '../../../answer/api-error.js'
 import type { Call } from '../../../call.js'
+import { KeyCursors, keyPageParameters } from '../../../lists/key-cursors.js'
 import {
   answerPage,
   commaSeparatedJson,
   inMemoryList,
   type ListSource,
-  pageParameters,
   streamResponse,
 } from '../../../lists/lists.js'
-import { PAGE_LIMIT_MAX } from '../../../options.js'
 import { ERROR_CLAUSE } from '../../../request/validation.js'
 import { type Answer, defineRoute } from '../../../route.js'
 import { searchText } from '../search/search-text.js'
@@ -20,8 +25,10 @@ import { word, Zone, ZoneList } from './zone-views.js'
 
 const UNSTREAMED_ZONES_MAX = 500
 
+const nameCursors = new KeyCursors<[name: string]>('zones', [''])
+
 const ZoneListQuery = Type.Object({
-  ...pageParameters(PAGE_LIMIT_MAX),
+  ...keyPageParameters,
   ids: Type.Optional(
     Type.String({
       pattern: '^zone-\\d{1,15}(,zone-\\d{1,15}){0,199}$',
@@ -97,16 +104,15 @@ function pageOf(
   query: Static<typeof ZoneListQuery>,
   zones: readonly ZoneRow[],
 ): Answer {
-  // In a sorted list, the cursor counts the zones that were sent.
-  const rows = zones.map((zone, index) => ({
-    id: query.sort === undefined ? zone.id : index + 1,
-    zone,
-  }))
-  return answerPage(
-    call,
-    query,
-    inMemoryList(rows, ({ zone }) => Zone.toJson(zone, call)),
-  )
+  const render = (zone: ZoneRow): string => Zone.toJson(zone, call)
+  if (query.sort === undefined) return answerPage(call, query, inMemoryList(zones, render))
+  const { limit = call.app.options.pageLimit } = query
+  const [after] = nameCursors.read(query) ?? []
+  const start = after === undefined ? 0 : indexAfterZone(zones, after)
+  const rows = zones.slice(start, start + limit)
+  const last = zones.length > start + limit ? rows.at(-1) : undefined
+  const headers = nameCursors.headers(call, last ? [last.name] : null, limit)
+  return { status: 200, body: `[${rows.map(render).join(',')}]`, headers }
 }
 
 function vrfIdOf(call: Call, vrf: string): number {

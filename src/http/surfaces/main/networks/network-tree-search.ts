@@ -22,6 +22,7 @@ import {
 } from '../../../../service/index.js'
 import type { Call } from '../../../call.js'
 import { namesOfTag } from '../../../commands/catalogue-entries.js'
+import { cursorParameter } from '../../../lists/key-cursors.js'
 import { searchWords } from '../../../lists/text-search.js'
 import { labelOf } from './network-labels.js'
 import {
@@ -69,6 +70,7 @@ export const TreeSearch = Type.Object({
         'Search: the most matches to return. The header X-Total-Count counts all of them.',
     }),
   ),
+  cursor: cursorParameter,
 })
 type Search = Static<typeof TreeSearch> & { readonly within?: string }
 

@@ -29,6 +29,7 @@ import {
   planFields,
 } from '../views.js'
 import { presentRangeSpan, RangeSpan, usageStripOf } from './network-strip.js'
+import { treePageOf } from './network-tree-pages.js'
 import { ancestorsOf, childrenOf, isLeaf, partsOfTree, TreeParts } from './network-tree-parts.js'
 import { searchTree, TreeSearch } from './network-tree-search.js'
 
@@ -167,7 +168,7 @@ export const networkTree = defineRoute({
   tag: 'Networks',
   summary: 'List all networks with their usage',
   description:
-    'Covers all VRFs unless one is given. Sorted by address, parents before children, so one response is enough to draw the tree. The other parameters select parts of the tree; the answer is then the union of those parts and their ancestors. The search parameters together select one part. Unknown ids select nothing.',
+    'Covers all VRFs unless one is given. Sorted by address, parents before children, so one response is enough to draw the tree. The other parameters select parts of the tree; the answer is then the union of those parts and their ancestors. The search parameters together select one part. Unknown ids select nothing. A search continues with `cursor`, unless it has `near` or is combined with other parts; a page leaves out the ancestors that earlier pages had.',
   permission: 'read',
   scoped: true,
   reads: true,
@@ -198,12 +199,14 @@ async function answerPart(
   const isSearch = hasAnyOf(query, TreeSearch.properties)
   const matches = isSearch ? await searchTree(call, vrfs, query) : []
   const { reads } = call.view
+  const page = treePageOf(call, query, matches)
   const selected = new Set<number>()
   const listed = new Map<number, Network>()
-  for (const part of [matches.slice(0, query.limit), partsOfTree(reads, vrfs, query)])
+  for (const part of [page.matches, partsOfTree(reads, vrfs, query)])
     await visitInSlices(call.access, part, network => {
       selected.add(network.id)
-      for (const each of [...ancestorsOf(reads, network), network]) listed.set(each.id, each)
+      for (const each of [...ancestorsOf(reads, network), network])
+        if (page.isNew(each)) listed.set(each.id, each)
     })
   const vrfRanks = new Map(vrfs.map(({ id }, rank) => [id, rank]))
   const rankOf = ({ vrfId }: Network): number => vrfRanks.get(vrfId) ?? -1
@@ -223,6 +226,6 @@ async function answerPart(
     const hasOutline = query.outline === true && (isSearch || selected.has(network.id))
     rendered.push(NetworkInTree.toJson(network, { reads, vrf, figures, children, hasOutline }))
   })
-  const headers = isSearch ? ['X-Total-Count', String(matches.length)] : []
+  const headers = isSearch ? ['X-Total-Count', String(matches.length), ...page.headers] : []
   return sendCompressed(call, `[${rendered.join(',')}]`, headers)
 }
