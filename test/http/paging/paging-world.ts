@@ -51,7 +51,11 @@ export async function openPagingWorld(): Promise<World> {
     await post('/allocations', { network_id: full.id, count: 6 })
     const networkIds = [numberOf(full.id)]
     gateway.apply({ type: 'alerts.review', networkIds, allocationIds: [], forgetBeforeMs: 0 })
-    await post('/allocations', { ip: `${four(51)}.${n}`, mac_address: `02:00:00:00:78:0${n}` })
+    const host = await post('/allocations', {
+      ip: `${four(51)}.${n}`,
+      mac_address: `02:00:00:00:78:0${n}`,
+    })
+    await server.ask('PUT', `/api/v1/allocations/${host.id}/dhcp`, { lease_time: 600 })
     lease(gateway, numberOf(scope.id), `${four(51)}.${100 + n}`, `laptop${n}`)
     const sightings = [{ ip: at(50 + n), source: 'neighbor', mac_address: `02:00:00:00:7a:0${n}` }]
     await post('/sightings', { sightings, scanned: [`${four(49 + n)}.0/24`] })
@@ -107,7 +111,7 @@ function numberOf(id: string): number {
 function recordDelivery(gateway: StoreGateway): void {
   const position = { revision: gateway.store.appliedIndex(), n: 0 }
   const outcome = { statusCode: 200, error: null, responseMs: 1, retryMs: 0, attempt: 1 }
-  const attempts = [{ event: 'network_created', position, ...outcome } as const]
+  const attempts = [{ event: 'change', position, ...outcome } as const]
   gateway.apply({
     type: 'deliveries.record',
     reports: [{ webhookId: 1, seen: position, attempts }],
