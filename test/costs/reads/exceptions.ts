@@ -79,6 +79,7 @@ const summaries: readonly Exception[] = [
       '/api/ips': 'status=available',
       '/api/ips/search': 'status=available',
       '/api/v1/networks/tree': 'nearly_full limit',
+      '/api/v1/sites': 'plain',
       '/api/subnets': 'sort=id order=desc vlan_id tags',
       '/api/ipam/prefixes/':
         '* -id -plain -offset -brief -fields -omit -next-page -contains -tenant -tenant_id -site -site_id -role_id -prefix -within -within_include -vlan_id',
@@ -108,13 +109,14 @@ const summaries: readonly Exception[] = [
 const unindexed: readonly Exception[] = [
   {
     reason:
-      'The list is filtered in memory, but has only a few entries per site: labels, pools, zones or grants.',
+      'The list is filtered in memory, but has only a few entries per site: labels, pools, zones, DHCP scopes or grants.',
     allows: 'items',
     caller: 'admin',
     requests: {
       '/api/v1/networks/labels': 'plain',
       '/api/v1/number-pools': 'site nearly_full',
       '/api/v1/zones': 'sort',
+      '/api/v1/dhcp/scopes': 'plain next-page',
       '/api/v1/vlans': 'site',
       '/api/v1/sites/:name': 'plain',
       '/api/v1/grants': 'plain vrf cidr pool zone q count next-page',

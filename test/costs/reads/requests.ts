@@ -13,6 +13,8 @@ export const PAGE_SIZE_NAMES = ['limit', 'size', 'page_size']
 /** Here `limit` starts a search, so it is measured as a filter. */
 const TREE_PATH = '/api/v1/networks/tree'
 const PAGED_ONLY_WITH_ALL = ['/ipam/shares', '/ipam/webhooks']
+/** Another name for the page size, which every request has already. */
+const SIZE_ALIAS = '/api/v1/changes?size'
 /** Parameters that are measured together with another one. */
 const COMPANIONS: { readonly [name: string]: readonly string[] } = {
   value: ['field'],
@@ -57,7 +59,7 @@ export function requestsOf(route: Route, samples: Samples): Request[] {
   // The inventory declares hundreds of variants such as `name__n`, which are too many to measure.
   const declared = Object.keys(schemas).filter(name => !name.includes('__') && !isRefused(name))
   const filtered = [...declared, ...(UNDECLARED[path] ?? [])]
-    .filter(name => !(name in base) && !isCursor(name))
+    .filter(name => !(name in base) && !isCursor(name) && `${path}?${name}` !== SIZE_ALIAS)
     .flatMap(name =>
       valuesOf(name).map((value, _, values) => ({
         variant: values.length > 1 ? `${name}=${value}` : name,
