@@ -86,6 +86,7 @@ export type {
   AddressOrder,
   AddressQuery,
   ChangeQuery,
+  ChangeSubjectName,
   DayCount,
   HostOrder,
   HostPeriod,

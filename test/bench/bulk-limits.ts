@@ -42,7 +42,7 @@ const SEARCH_TABLES = `
   CREATE INDEX by_taken ON lists (taken_ms);
   CREATE INDEX by_id ON lists (id, taken_ms, hostname, facts);
   CREATE TABLE audit (position INTEGER PRIMARY KEY, user_id, action, entity, time_ms);
-  INSERT INTO audit SELECT id * 41, NULL, 3, 4, allocated_ms FROM state.claims;
+  INSERT INTO audit SELECT id * 41, NULL, 3, 4, allocated_ms, 5, id FROM state.claims;
   CREATE INDEX by_action ON audit (action);
   CREATE INDEX by_entity ON audit (entity);
   CREATE INDEX by_time ON audit (time_ms);

@@ -8,7 +8,7 @@ import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
 import { nonAsciiPairs } from './full-text.js'
 
 /** Bump whenever the format or what is indexed changes. Files with another version are deleted. */
-const SEARCH_INDEX_VERSION = 15
+const SEARCH_INDEX_VERSION = 16
 /** A large sort takes as much again, and the C library does not return that memory to the system. */
 const CACHE_BYTES = 8 << 20
 const CHECKPOINT_PAGES = 4000
@@ -157,8 +157,13 @@ CREATE TABLE audit (
   user_id INTEGER,
   action INTEGER NOT NULL,
   entity INTEGER NOT NULL,
-  time_ms INTEGER NOT NULL
+  time_ms INTEGER NOT NULL,
+  -- Both are null unless the change concerns an object of the address plan (indexing/change-subjects.ts).
+  subject INTEGER,
+  subject_id INTEGER
 ) STRICT;
+CREATE INDEX audit_by_subject ON audit (subject) WHERE subject IS NOT NULL;
+CREATE INDEX audit_by_subject_id ON audit (subject_id) WHERE subject_id IS NOT NULL;
 CREATE INDEX audit_by_user ON audit (user_id) WHERE user_id IS NOT NULL;
 CREATE INDEX audit_by_action ON audit (action);
 CREATE INDEX audit_by_entity ON audit (entity);

@@ -247,7 +247,9 @@ export class SearchIndexEngine {
       at => read(at) !== null,
     )
     const rows = ids.map(position => {
-      const change = read(position)
+      const seen = read(position)
+      const change =
+        seen && query.subjects ? { ...seen, subject: changes.subjectAt(position) } : seen
       const count = omitted?.get(position)
       return change === null || count === undefined ? change : { ...change, omitted: count }
     })

@@ -8,8 +8,10 @@ import type {
   Cidr,
   EntityKind,
   Image,
+  NumberKind,
   Visible,
 } from '../../ledger/index.js'
+import type { ReferenceKey } from '../../lib/index.js'
 import type { ChangeRow, Occupant, OffsetPage } from '../reads/reads.js'
 import type { CandidateQuery, Candidates, ListingPage, ListingQuery } from './listing-queries.js'
 
@@ -80,6 +82,13 @@ export type OtherVrfQuery = {
   readonly limit: number
 }
 
+/** The type of an object of the address plan. `range` includes runs, and a bare `NumberKind` is one number. */
+export type ChangeSubjectName =
+  | ('address' | 'range' | 'network' | 'aggregate' | 'vrf' | 'tag')
+  | ReferenceKey
+  | NumberKind
+  | `${NumberKind}-pool`
+
 /** Searches history, newest first. The time range is [fromMs, beforeMs); null conditions are ignored. */
 export type ChangeQuery = {
   /** Only what was in it then; an image outside it is null. */
@@ -87,6 +96,12 @@ export type ChangeQuery = {
   readonly userId: number | null
   readonly actions: readonly ChangeAction[] | null
   readonly entities: readonly EntityKind[] | null
+  /** Changes to objects of these types. Each result then has its `subject`. */
+  readonly subjects?: readonly ChangeSubjectName[]
+  /** Changes to the objects that have a subject and one of these ids. */
+  readonly subjectIds?: readonly number[]
+  /** How long counting may go on once the page is full; 10 ms if omitted. */
+  readonly countMs?: number
   /** Changes to anything that covers this address, including an allocation's entire history. */
   readonly address: Address | null
   /** Changes to addresses and blocks that start in this network. */
@@ -111,7 +126,10 @@ export type ChangeQuery = {
 }
 
 /** `omitted` counts the changes of the same revision and action that a sample leaves out after this one. */
-export type SampledChange = ChangeRow & { readonly omitted?: number }
+export type SampledChange = ChangeRow & {
+  readonly omitted?: number
+  readonly subject?: ChangeSubjectName
+}
 
 /** Claims that began and ended in a network on one UTC day, each counted once, whatever its size. */
 export type DayCount = {

@@ -29,10 +29,17 @@ const bounded: readonly Exception[] = [
     requests: {
       '/api/v1/audit': 'group_by',
       '/api/v1/changes': '* -network -revision',
+      '/api/core/object-changes/':
+        '* -id -request_id -changed_object_id -q -object_repr -user_name',
       '/api/audit-logs': 'user_id action entity_type start_date end_date before_revision',
       '/api/ips': 'status=allocated',
       '/api/ips/search': 'status=allocated',
     },
+  },
+  {
+    reason: 'Filters on the text of a change examine at most 20,000 changes.',
+    allows: 'rows',
+    requests: { '/api/core/object-changes/': 'q object_repr user_name' },
   },
   {
     reason:

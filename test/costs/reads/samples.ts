@@ -121,6 +121,7 @@ export async function prepareSamples(server: CompanyServer): Promise<Samples> {
     tags: ['rare'],
     assigned_to: 'auditors',
   })
+  const change = await first('/api/core/object-changes/?limit=1')
   const paths = {
     ...others,
     ...same(host.ip, '/api/ips /api/v1/addresses'),
@@ -139,6 +140,7 @@ export async function prepareSamples(server: CompanyServer): Promise<Samples> {
     '/api/ipam/vlan-groups': group.id,
     '/api/ipam/vlans': vlan.id,
     '/api/dcim/sites': site.id,
+    '/api/core/object-changes': change.id,
     '/ipam/hosts/by-ip': '10.5.23.1',
     '/ipam/countries': 'US',
     '/ipam/statistics/forecast': 'region',
@@ -180,6 +182,13 @@ export async function prepareSamples(server: CompanyServer): Promise<Samples> {
     ...same(site.id, 'site_id scope_id available_at_site'),
     columns: 'ip,hostname',
     action: 'CREATE',
+    '/api/core/object-changes/?action': 'update',
+    '/api/core/object-changes/?ordering': '-time',
+    '/api/core/object-changes/?id': change.id,
+    request_id: change.request_id,
+    changed_object_type: 'ipam.prefix',
+    changed_object_id: change.changed_object_id,
+    ...same(change.time, 'time_after time_before'),
     entity_type: 'ip',
     client_id: `01:${host.mac_address}`,
     present_in_vrf: '65002:1',

@@ -159,6 +159,12 @@ export const netboxClasses: Classes = Object.assign(
     [netboxIds(path, 'list')]: list(`/api/${path}/`),
   })),
   {
+    core_object_changes_list: list('/api/core/object-changes/'),
+    core_object_changes_retrieve: about('object', 'view')(
+      'GET /api/core/object-changes/{change}/',
+      undefined,
+      newNetwork,
+    ),
     virtualization_virtual_machines_retrieve: view(
       '/api/virtualization/virtual-machines/{address}/',
     ),

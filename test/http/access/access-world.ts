@@ -1,10 +1,12 @@
 // A cluster for the tests of access. Its plan has two sides of one shape, so that one request can be aimed at either,
 // and a grant can cover one and hide the other.
+
 import { once } from 'node:events'
 import { Agent, type IncomingMessage, request } from 'node:http'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Test } from 'tap'
 import { ImportJob } from '../../../src/effects/index.js'
+import { changeId } from '../../../src/http/history/change-id.js'
 import type { Level } from '../../../src/ledger/index.js'
 import { systemClock } from '../../../src/raft/index.js'
 import { StoreGateway } from '../../support/store-gateway.js'
@@ -181,13 +183,15 @@ export class AccessWorld {
     // Without its prefix, as NetBox's API writes it.
     if (json?.id) this.#values[side].set(name, String(json.id).replace(/^[a-z]+-(?=\d+$)/, ''))
     this.#values[side].set('revision', String(headers['ipam-revision'] ?? UNKNOWN_ID))
+    const firstChange = { revision: Number(this.lookUp('revision', side)), n: 0 }
+    this.#values[side].set('change', String(changeId(firstChange)))
   }
 
   /** Prepares the case and sends its request. */
   async run(token: string | null, one: Case, side: Side = 'blue'): Promise<Reply> {
     if (/\{#?n\}/.test(JSON.stringify(one))) this.#counts[side] += 1
     this.office.harness.gateway.timeMs += 1
-    for (const name of ['it', 'revision', 'first']) this.#values[side].delete(name)
+    for (const name of ['it', 'revision', 'change', 'first']) this.#values[side].delete(name)
     for (const step of this.#built.has(side) ? (one.given ?? []) : []) {
       await this.make('it', step, side)
       if (step === one.given?.[0]) this.#values[side].set('first', this.lookUp('it', side))

@@ -15,8 +15,8 @@ const selects: Readonly<Record<string, string>> = {
     FROM occupants o`,
   facts_of: 'SELECT kind, name, doc FROM facts_of_terms JOIN facts ON code = term',
   counts: 'SELECT * FROM counts WHERE count != 0',
-  audit: `SELECT position, user_id, a.name, e.name, time_ms FROM audit
-    JOIN names a ON a.code = action JOIN names e ON e.code = entity`,
+  audit: `SELECT position, user_id, a.name, e.name, time_ms, s.name, subject_id FROM audit
+    JOIN names a ON a.code = action JOIN names e ON e.code = entity LEFT JOIN names s ON s.code = subject`,
 }
 
 /** By table, each row as a line, sorted. */

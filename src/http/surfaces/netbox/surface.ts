@@ -8,6 +8,7 @@ import { addressRoutes } from './addresses/ip-addresses.js'
 import { rangeRoutes } from './addresses/ip-ranges.js'
 import { availableRoutes } from './available.js'
 import { catalogueRoutes, rirRoutes } from './catalogue.js'
+import { changeLogRoutes } from './change-log/routes.js'
 import { customFieldRoutes } from './custom-fields.js'
 import { API_VERSION, discoveryRoutes } from './discovery.js'
 import { ErrorBody, envelope } from './errors.js'
@@ -43,6 +44,7 @@ const allRoutes = lazy((): readonly Route[] => [
   ...scoped(asnRoutes()),
   ...aggregateRoutes(),
   ...scopedReads(customFieldRoutes()),
+  ...scoped(changeLogRoutes()),
   ...scoped(tokenRoutes),
   ...prometheusRoutes,
   ...inventoryRoutes().map(withHostInterfaces),

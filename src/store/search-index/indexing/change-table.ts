@@ -3,6 +3,7 @@
 import type { Change } from '../../../ledger/index.js'
 import type { Database, Statement } from '../../open.js'
 import { packChangePosition } from '../../tables/change-encoding.js'
+import { numberOfPool, subjectOf } from './change-subjects.js'
 import { type Count, CounterTable } from './counter-table.js'
 import { LossTable } from './loss-table.js'
 import type { OccupantRows } from './occupant-rows.js'
@@ -15,6 +16,8 @@ const DAY_MS = 86_400_000
 
 export class ChangeTable {
   readonly #audit: RowInserter
+  readonly #rows: OccupantRows
+  readonly #replaceSubject: Statement<[number, string]>
   readonly #places: PlaceTable
   readonly #sites: SiteTable
   readonly #losses: LossTable
@@ -30,6 +33,10 @@ export class ChangeTable {
   /** @param rows the state's rows, used to look up a reservation's address range */
   constructor(db: Database, rows: OccupantRows) {
     this.#audit = new RowInserter(db, 'audit')
+    this.#rows = rows
+    this.#replaceSubject = db.prepare(
+      'UPDATE audit SET subject = ? WHERE subject = (SELECT code FROM names WHERE name = ?)',
+    )
     this.#places = new PlaceTable(db, rows)
     this.#sites = new SiteTable(db)
     this.#losses = new LossTable(db)
@@ -61,8 +68,12 @@ export class ChangeTable {
         this.#codeOf(change.action),
         this.#codeOf(change.entity),
         change.timeMs,
+        ...this.#subjectColumns(change),
       ]),
     )
+    for (const { action, entityId, before } of changes)
+      if (action === 'number-pool.deleted')
+        this.#replaceSubject.run(this.#codeOf(String(before?.kind)), numberOfPool(entityId))
     this.#places.add(changes)
     this.#sites.add(changes)
     this.#losses.add(changes)
@@ -90,7 +101,12 @@ export class ChangeTable {
     this.#regionDays.prune(oldest)
   }
 
-  /** The number that the index stores in place of an action or entity name, assigned on first use. */
+  #subjectColumns(change: Change): readonly (number | null)[] {
+    const subject = subjectOf(change, id => this.#rows.kindOfPool(id))
+    return subject === null ? [null, null] : [this.#codeOf(subject), change.entityId]
+  }
+
+  /** The number that the index stores in place of an action, entity or subject name, assigned on first use. */
   #codeOf(name: string): number {
     const cached = this.#codes.get(name)
     if (cached !== undefined) return cached

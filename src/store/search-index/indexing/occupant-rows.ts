@@ -5,6 +5,8 @@ import {
   addressToBytes,
   gatewayOf,
   type Network,
+  type NumberKind,
+  type NumberPool,
   type Reservation,
 } from '../../../ledger/index.js'
 import type { Database, Statement } from '../../open.js'
@@ -32,6 +34,7 @@ export class OccupantRows {
   readonly #holdIds: Statement<[number], number>
   readonly #network: PreparedSelect<[number], Network>
   readonly #networks: PreparedSelect<Page, Network>
+  readonly #numberPool: PreparedSelect<[number], NumberPool>
   readonly #coveringClaimCount: Statement<[number, Uint8Array, Uint8Array], number>
   readonly #reservations: SqliteReservationRows
   readonly #reservationIds: Statement<Page, number>
@@ -55,6 +58,7 @@ export class OccupantRows {
     )
     this.#network = networks.select(`${inDefault} AND id = ?`)
     this.#networks = networks.select(`${inDefault} AND id > ? ORDER BY id LIMIT ?`)
+    this.#numberPool = new RecordReader(db, storedTables.numberPools).select('WHERE id = ?')
     // Claims in a network never overlap, so only the last one that starts at or before the address can cover it.
     this.#coveringClaimCount = db
       .prepare(
@@ -66,6 +70,11 @@ export class OccupantRows {
     this.#reservationIds = db
       .prepare('SELECT id FROM reservations WHERE id > ? ORDER BY id LIMIT ?')
       .pluck() as Statement<Page, number>
+  }
+
+  /** null if the number pool no longer exists. */
+  kindOfPool(id: number): NumberKind | null {
+    return this.#numberPool.get(id)?.kind ?? null
   }
 
   /** The allocation as the index stores it; null if it occupies no addresses. */

@@ -6,7 +6,7 @@ import type { Database, Statement } from '../../open.js'
 import { packChangePosition } from '../../tables/change-encoding.js'
 import { DEFAULT_VRF } from '../occupant.js'
 import { addressKey, lowestCoveringStart, type VrfAndFamily, vrfOfClass } from '../row-keys.js'
-import type { ChangeQuery, VrfsQuery } from '../search-index-queries.js'
+import type { ChangeQuery, ChangeSubjectName, VrfsQuery } from '../search-index-queries.js'
 import { type Sql, sql } from './conditions.js'
 import { prepareSizeClassLookup } from './enclosing-ranges.js'
 import { type CancellationCheck, type CandidateQuery, type FoundIds, findIds } from './found-ids.js'
@@ -30,6 +30,7 @@ type Range = { readonly from: number; readonly before: number }
 export class ChangeSearch {
   readonly #db: Database
   readonly #code: Statement<[string], number>
+  readonly #subject: Statement<[number], ChangeSubjectName>
   readonly #clockSetPositions: Statement<[number], number>
   readonly #nextChangeTime: Statement<[number], [position: number, timeMs: number]>
   readonly #sizeClasses: (space: VrfAndFamily) => number[]
@@ -43,6 +44,9 @@ export class ChangeSearch {
       [string],
       number
     >
+    this.#subject = db
+      .prepare('SELECT name FROM audit JOIN names ON code = subject WHERE position = ?')
+      .pluck() as Statement<[number], ChangeSubjectName>
     this.#clockSetPositions = db
       .prepare(
         `SELECT position FROM audit INDEXED BY audit_by_action
@@ -75,17 +79,23 @@ export class ChangeSearch {
     if (conditions.some(({ arms }) => arms.length === 0)) return NO_RESULTS
     const all = { from: oldest.from, before: newest.before }
     const driver = this.#mostSelective(conditions, all)
-    const { skip, limit, fromMs, beforeMs, scope } = query
+    const { skip, limit, fromMs, beforeMs, scope, countMs } = query
     const isWholeRange =
       fromMs === null && beforeMs === null && !query.olderThan && !query.fromRevision
     const isUnfiltered = conditions.length === 0 && isWholeRange && !scope
-    const page = { skip, limit, total: isUnfiltered ? retained.count : null, rowsMax: null }
+    const total = isUnfiltered ? retained.count : null
+    const page = { skip, limit, total, rowsMax: null, countMs }
     const others = conditions.filter(other => other !== driver).map(({ check }) => check)
     if (scope !== undefined) others.push(sql('is_shown(a.position)'))
     const streams = ranges.map(range => this.#stream(driver, others, range))
     if (!query.byRevision) return findIds(streams, page, tick) ?? NO_RESULTS
     const matches = scope ? SAMPLED_MATCHES_IN_SCOPE_MAX : SAMPLED_MATCHES_MAX
     return sampleRevisions(streams, { revisions: limit, matches, kept: SAMPLES_MAX }, tick)
+  }
+
+  /** @param position of a change that a query with `subjects` found */
+  subjectAt(position: number): ChangeSubjectName {
+    return this.#subject.get(position) as ChangeSubjectName
   }
 
   /** The VRFs that have changes of the address. @param tick as for `find` */
@@ -153,6 +163,10 @@ export class ChangeSearch {
     if (entities !== null) {
       conditions.push(columnCondition('entity', 'audit_by_entity', this.#codes(entities)))
     }
+    if (query.subjects !== undefined)
+      conditions.push(columnCondition('subject', 'audit_by_subject', this.#codes(query.subjects)))
+    if (query.subjectIds !== undefined)
+      conditions.push(columnCondition('subject_id', 'audit_by_subject_id', query.subjectIds))
     if (address !== null) conditions.push(this.#addressCondition(address, vrfId))
     if (within !== undefined) conditions.push(this.#networkCondition(within, vrfId))
     if (query.lost !== undefined)

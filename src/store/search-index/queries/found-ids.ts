@@ -20,6 +20,8 @@ export type PageOptions = {
   readonly total: number | null
   /** Maximum rows to scan before the page is full; null for no limit. */
   readonly rowsMax: number | null
+  /** Replaces `COUNT_MS`. */
+  readonly countMs?: number | undefined
 }
 
 /** Called periodically. @throws if the query was cancelled or timed out */
@@ -35,7 +37,7 @@ export const CHECK_DEADLINE = -1
 /** @returns null when `rowsMax` rows did not fill the page */
 export function findIds(
   streams: readonly (CandidateQuery | Ids)[],
-  { skip, limit, total, rowsMax }: PageOptions,
+  { skip, limit, total, rowsMax, countMs = COUNT_MS }: PageOptions,
   tick: CancellationCheck,
 ): FoundIds | null {
   const ids: number[] = []
@@ -50,7 +52,7 @@ export function findIds(
       tick()
       if (!isFull && rowsMax !== null && scanned > rowsMax) return null
       if (isFull && pageFullAtMs === 0) pageFullAtMs = performance.now()
-      else if (isFull && performance.now() - pageFullAtMs > COUNT_MS)
+      else if (isFull && performance.now() - pageFullAtMs > countMs)
         return withLowerBoundTotal(ids, skip, hits)
     }
   }
