@@ -25,7 +25,7 @@ t.test('rows that are scattered over an index are written once', { skip }, async
   const insert = (first: number, count: number) => {
     const positions = Array.from({ length: count }, (_, n) => first + n)
     const scattered = (position: number) => (position * 7919) % 100_003
-    audit.insert(positions.map(position => [position, null, 1, 1, scattered(position)]))
+    audit.insert(positions.map(position => [position, null, 1, 1, scattered(position), null, null]))
   }
   writeInTransaction(db, () => insert(1, 20_000))
   db.pragma('wal_checkpoint(TRUNCATE)')
