@@ -34,17 +34,11 @@ const requests: { readonly [step: string]: string } = {
   release_number: 'releaseNumber',
 }
 
-const BY_ADDRESS =
-  'In a transaction, the ledger can reserve only one address of a network, so the step takes network_id and ip.'
 /** The deliberate differences, each with its reason. */
 const exceptions = {
   'create_network.dry_run': 'Only a whole transaction can be previewed, with the /dry-run prefix.',
   'update_network.vrf': 'This query parameter qualifies a CIDR, and the transaction has it too.',
-  'reserve.cidr': BY_ADDRESS,
-  'reserve.vrf': BY_ADDRESS,
   'reserve.reason': 'The step was released with a higher limit, 1,000 characters.',
-  'unreserve.id': 'In a transaction, the ledger can cancel a reservation only by its address.',
-  'unreserve.revision': 'Cancelling by address has no condition.',
 }
 
 const transact = (harness: Harness, ...steps: object[]) => harness.call('POST', PATH, { steps })
@@ -220,4 +214,27 @@ t.test('a narrowed token may do in a step what it may do in a request', async t 
     }
   }
   t.same(new Set(statuses), new Set([200, 403, 404]))
+})
+
+t.test('a CIDR is reserved, and a reservation is cancelled by its id, atomically', async t => {
+  const harness = await startHarness(t)
+  const reserve = { cidr: '10.9.0.0/24', reason: 'annex', ttl_hours: 2 }
+  const listed = async () => (await harness.call('GET', '/api/v1/reservations')).json
+  t.has((await transact(harness, { reserve }, { reserve })).json, { code: 409, step: 1 })
+  t.same(await listed(), [])
+  const { results } = (await transact(harness, { reserve })).json
+  t.same(await listed(), results)
+  const [{ id, revision }] = results
+  for (const [step, field] of [
+    [{ reserve: { ...reserve, ip: '10.9.0.1' } }, 'reserve.ip'],
+    [{ reserve: { ip: '10.9.0.1' } }, 'reserve.network_id'],
+    [{ unreserve: { id, ip: '10.9.0.1' } }, 'unreserve.ip'],
+    [{ unreserve: { ip: '10.9.0.1', revision } }, 'unreserve.revision'],
+  ] as const)
+    t.has((await transact(harness, step)).json, { code: 400, field: `steps[0].${field}` })
+  t.equal((await transact(harness, { unreserve: { id, revision: revision + 1 } })).status, 412)
+  t.equal((await transact(harness, { unreserve: { id } }, { unreserve: { id } })).json.step, 1)
+  t.same(await listed(), results)
+  t.equal((await transact(harness, { unreserve: { id, revision } })).status, 200)
+  t.same(await listed(), [])
 })

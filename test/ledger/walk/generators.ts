@@ -103,6 +103,8 @@ const referringFields: {
   'range.open': null,
   'holder.release': null,
   'reservation.update': null,
+  'reservation.place': null,
+  'reservation.cancel': null,
   'network.merge': null,
   'tag.create': null,
   'tag.update': null,

@@ -91,7 +91,7 @@ export const reservationCommands = {
     /** Counts from the log entry's time; null = never expires. */
     ttlMs: maybe(number),
     details,
-  }),
+  }).asStep(20),
   /** Edits an active reservation. Allowed for its holder and admins. */
   'reservation.update': command(224, 10, 'allocate', {
     ...target,
@@ -106,7 +106,7 @@ export const reservationCommands = {
     to: byValue(ofConversion, field<Conversion>('conversion')),
   }),
   /** Cancels a reservation by id. Allowed for its holder and admins. */
-  'reservation.cancel': command(73, 5, 'release', { ...target, reason: maybe(text) }),
+  'reservation.cancel': command(73, 5, 'release', { ...target, reason: maybe(text) }).asStep(20),
   /**
    * Hides an expired or converted reservation, without affecting the allocation or network it was converted to.
    * Idempotent.

@@ -1,12 +1,10 @@
 // /api/v1/reservations: active reservations. Bulk and transaction steps can also create and cancel them.
 
-import { randomUUID } from 'node:crypto'
 import { Type } from '@sinclair/typebox'
-import { DEFAULT_VRF_NAME, type Reservation as Row } from '../../../../ledger/index.js'
+import type { Reservation as Row } from '../../../../ledger/index.js'
 import { expectResult } from '../../../../service/index.js'
 import { notModified } from '../../../answer/etag-answers.js'
-import { description, listOf, noExtraFields, ttlHours } from '../../../answer/schema-parts.js'
-import { ttlMs } from '../../../answer/timestamps.js'
+import { listOf } from '../../../answer/schema-parts.js'
 import { submit } from '../../../commands/submit.js'
 import { answerByExpiry, expiryListParameters } from '../../../lists/expiry-lists.js'
 import { answerPage, pageParameters } from '../../../lists/lists.js'
@@ -14,16 +12,8 @@ import { PAGE_LIMIT_MAX } from '../../../options.js'
 import { notFound, requireId } from '../../../request/ids.js'
 import { ifMatchRevision, isNotModified } from '../../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../../route.js'
-import { vrfName } from '../schemas.js'
-import {
-  detailsField,
-  Reservation,
-  ReservationPatch,
-  reservationDetails,
-  reservationUpdateCommand,
-} from './reservation-view.js'
-
-const REASON_CHARACTERS_MAX = 500
+import { cancelCommand, NewReservation, placeCommand } from './reservation-command.js'
+import { Reservation, ReservationPatch, reservationUpdateCommand } from './reservation-view.js'
 
 const listReservations = defineRoute({
   method: 'GET',
@@ -63,34 +53,11 @@ const createReservation = defineRoute({
   description: 'Nobody else can allocate from it. It can be reserved before its network exists.',
   permission: 'allocate',
   scoped: true,
-  body: Type.Object(
-    {
-      cidr: Type.String({
-        minLength: 1,
-        maxLength: 64,
-        description: 'A CIDR or a single address.',
-      }),
-      vrf: Type.Optional(vrfName),
-      reason: Type.Optional(Type.String({ ...description, maxLength: REASON_CHARACTERS_MAX })),
-      ttl_hours: Type.Optional(ttlHours),
-      ...reservationDetails,
-    },
-    { title: 'ReservationRequest', ...noExtraFields },
-  ),
+  body: NewReservation,
   example: { cidr: '172.20.0.0/22', reason: 'For the new building' },
   answers: { 201: { description: 'The reservation.', schema: Reservation.schema } },
   handle: async (call, { body }) => {
-    const { cidr, vrf = DEFAULT_VRF_NAME, reason, ttl_hours: hours = null } = body
-    const command = {
-      type: 'reservation.place',
-      uid: randomUUID(),
-      vrf,
-      cidr: cidr.includes('/') ? cidr : `${cidr}/${cidr.includes(':') ? 128 : 32}`,
-      reason: reason || null,
-      ttlMs: ttlMs(hours),
-      ...detailsField(body),
-    } as const
-    const { result, headers } = await submit(call, command, body)
+    const { result, headers } = await submit(call, placeCommand(body), body)
     return reservationAnswer(expectResult(result, 'reservation').reservation, 201, headers)
   },
 })
@@ -155,13 +122,7 @@ const cancelReservation = defineRoute({
   conditional: true,
   answers: { 204: { description: 'Its addresses are free again.' } },
   handle: async call => {
-    const id = requireId('Reservation', call.param('id'))
-    const command = {
-      type: 'reservation.cancel',
-      id,
-      ifRevision: ifMatchRevision(call),
-      reason: null,
-    } as const
+    const command = cancelCommand(call.param('id'), ifMatchRevision(call))
     const { headers } = await submit(call, command, {})
     return { status: 204, body: null, headers }
   },

@@ -1,16 +1,11 @@
 // Transaction step schemas: the bodies of the standalone endpoints, extended with references to earlier steps.
 import { type Static, type TProperties, type TSchema, Type } from '@sinclair/typebox'
 import { BULK_STEPS_MAX } from '../../../../ledger/index.js'
-import {
-  idSchema,
-  noExtraFields,
-  poolName,
-  revision,
-  ttlHours,
-} from '../../../answer/schema-parts.js'
+import { idSchema, noExtraFields, poolName, revision } from '../../../answer/schema-parts.js'
 import { ERROR_CLAUSE } from '../../../request/validation.js'
 import { Block, BlockRelease, IpPool, NewBlock, NewIpPool } from '../../../resources/ip-pools.js'
 import { NewRange, Range, RangePatch } from '../addresses/range-view.js'
+import { NewReservation } from '../addresses/reservation-command.js'
 import {
   Reservation,
   ReservationPatch,
@@ -105,15 +100,19 @@ const steps = {
     ...NetworkPatch.properties,
   }),
   reserve: step('ReserveStepOrReference', {
-    ...ReserveStep.properties,
-    network_id: networkId,
-    ttl_hours: Type.Optional(ttlHours),
+    ...Type.Partial(NewReservation).properties,
+    ...Type.Partial(ReserveStep).properties,
+    network_id: Type.Optional(networkId),
   }),
   update_reservation: step('UpdateReservationStep', {
     ...target('reservation-12'),
     ...ReservationPatch.properties,
   }),
-  unreserve: UnreserveStep,
+  unreserve: step('UnreserveStepOrId', {
+    id: Type.Optional(idSchema('reservation-12')),
+    revision: Type.Optional(revision),
+    ...Type.Partial(UnreserveStep).properties,
+  }),
   create_range: step('CreateRangeStep', {
     ...NewRange.properties,
     network_id: Type.Optional(networkId),

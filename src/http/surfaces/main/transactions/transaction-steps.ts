@@ -3,7 +3,6 @@
 import type { StepReference, TransactionStep } from '../../../../ledger/index.js'
 import type { Reads } from '../../../../service/index.js'
 import { ApiError, invalidValueError } from '../../../answer/api-error.js'
-import { ttlMs } from '../../../answer/timestamps.js'
 import {
   allocateNumberCommand,
   createNumberPoolCommand,
@@ -18,19 +17,15 @@ import { requireId } from '../../../request/ids.js'
 import {
   allocationCommand,
   moveCommand,
-  refuseFields,
   releaseCommand,
   renewCommand,
   restoreCommand,
   updateCommand,
 } from '../addresses/allocation-command.js'
 import { rangeCommand, rangeUpdateCommand } from '../addresses/range-view.js'
-import {
-  reservationUpdateCommand,
-  reserveCommand,
-  unreserveCommand,
-} from '../addresses/reservation-view.js'
+import { reservationUpdateCommand } from '../addresses/reservation-view.js'
 import { NetworkSteps } from './network-steps.js'
+import { reserveStep, unreserveStep } from './reservation-steps.js'
 import type { Step, StepBody, StepKind } from './transaction-schemas.js'
 
 /** @param prefix prepended to field names in errors, e.g. 'steps[3].allocate.' @throws ApiError 400, 404 */
@@ -57,7 +52,7 @@ const rules: { readonly [Kind in PlainKind]: StepRule<Kind> } = {
   reserve: reserveStep,
   update_reservation: ({ id, revision: ifRevision = null, ...body }, prefix, nowMs) =>
     reservationUpdateCommand({ id, ifRevision }, body, { nowMs, prefix }),
-  unreserve: unreserveCommand,
+  unreserve: unreserveStep,
   create_range: (body, prefix) => rangeCommand<StepReference>(body, prefix),
   update_range: body => rangeUpdateCommand(body.id, body.revision ?? null, body),
   delete_range: ({ id, revision: ifRevision = null }) => ({
@@ -94,18 +89,6 @@ function createPoolStep(body: StepBody<'create_pool'>, prefix: string): Transact
       'it is taken from the step that cidr names',
     )
   return createPoolCommand(body, cidr)
-}
-
-function reserveStep(
-  { ttl_hours: hours, ...body }: StepBody<'reserve'>,
-  prefix: string,
-  nowMs: number,
-): TransactionStep {
-  const command = reserveCommand<StepReference>(body, { nowMs, prefix })
-  if (hours === undefined) return command
-  refuseFields(body, ['until'], prefix, 'it cannot be combined with ttl_hours')
-  const lifetimeMs = ttlMs(hours)
-  return { ...command, expiresMs: lifetimeMs === null ? null : nowMs + lifetimeMs }
 }
 
 /**

@@ -30,7 +30,7 @@ const transact = defineRoute({
   tag: 'Transactions',
   summary: 'Create, allocate and release in one atomic transaction',
   description:
-    'Each step takes the same fields as its own endpoint, except that `reserve` and `unreserve` name one address by `network_id` and `ip`. In place of a network, range, allocation, pool or block CIDR, {"step": n} refers to an earlier step\'s result. If a step is refused, the response has its status, and `step` identifies it. The token needs each step\'s permission: update (to create), allocate or release.',
+    'Each step takes the same fields as its own endpoint. `reserve` and `unreserve` can also name one address by `network_id` and `ip`. In place of a network, range, allocation, pool or block CIDR, {"step": n} refers to an earlier step\'s result. If a step is refused, the response has its status, and `step` identifies it. The token needs each step\'s permission: update (to create), allocate or release.',
   permission: 'read',
   previewable: true,
   scoped: true,
