@@ -3462,17 +3462,19 @@ export type ReserveStep = {
 }
 
 export type ReserveStepOrReference = {
-  readonly network_id: string | StepReference
-  readonly ip: string
+  readonly cidr?: string | undefined
+  readonly vrf?: string | undefined
   readonly reason?: string | null | undefined
-  readonly until?: string | null | undefined
+  readonly ttl_hours?: number | null | undefined
   readonly hostname?: string | null | undefined
   readonly mac_address?: string | null | undefined
   readonly assigned_to?: string | null | undefined
   readonly description?: string | null | undefined
   readonly tags?: ReadonlyArray<string> | null | undefined
   readonly custom_fields?: { readonly [name: string]: string | number | boolean | null } | undefined
-  readonly ttl_hours?: number | null | undefined
+  readonly network_id?: string | StepReference | undefined
+  readonly ip?: string | undefined
+  readonly until?: string | null | undefined
 }
 
 export type Resize = {
@@ -4099,7 +4101,7 @@ export type TransactionStep = {
   readonly update_network?: UpdateNetworkStep | undefined
   readonly reserve?: ReserveStepOrReference | undefined
   readonly update_reservation?: UpdateReservationStep | undefined
-  readonly unreserve?: UnreserveStep | undefined
+  readonly unreserve?: UnreserveStepOrId | undefined
   readonly create_range?: CreateRangeStep | undefined
   readonly update_range?: UpdateRangeStep | undefined
   readonly delete_range?: DeleteRangeStep | undefined
@@ -4144,6 +4146,13 @@ export type UnreadNotifications = {
 export type UnreserveStep = {
   readonly network_id?: string | undefined
   readonly ip: string
+}
+
+export type UnreserveStepOrId = {
+  readonly id?: string | undefined
+  readonly revision?: number | undefined
+  readonly network_id?: string | undefined
+  readonly ip?: string | undefined
 }
 
 export type UpdateNetworkStep = {
