@@ -39,6 +39,8 @@ export type ObjectKind<Item extends StoredObject, Fields extends FieldTable> = {
   readonly path: string
   /** NetBox's singular and plural names. */
   readonly noun: string
+  /** The name of the response's schema, if another kind has the same `noun` but other fields. */
+  readonly schemaName?: string
   readonly nouns: string
   /** This kind's own fields, in addition to those in common-fields.ts. */
   readonly fields: Fields

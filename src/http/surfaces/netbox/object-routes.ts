@@ -187,7 +187,7 @@ export function schemasOf(kind: ShownKind): Schemas {
   const entries = Object.entries(table)
   const objectSchema = Type.Object(
     Object.fromEntries(entries.map(([name, field]) => [name, Type.Optional(field.responseSchema)])),
-    { title: noun, additionalProperties: false },
+    { title: kind.schemaName ?? noun, additionalProperties: false },
   )
   const requestFields = (isNew: boolean) =>
     Object.fromEntries(

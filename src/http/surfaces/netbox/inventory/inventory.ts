@@ -24,7 +24,7 @@ const deviceRoleFieldNames = Object.keys(DEVICE_ROLE_VALUES)
 const deviceRoleKind: AnyKind = {
   ...roleKind,
   path: 'dcim/device-roles',
-  noun: 'Device role',
+  schemaName: 'Device role',
   fields: {
     ...roleKind.fields,
     ...Object.fromEntries(deviceRoleFieldNames.map(name => [name, countField])),
