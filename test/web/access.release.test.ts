@@ -148,10 +148,10 @@ t.test('teams and grants in the web console', { skip: noBrowser }, async t => {
         'addresses',
         'vlans',
         'sites',
-        'overview',
         'pools',
-        'history',
         'dhcp',
+        'overview',
+        'history',
         'import',
         'settings',
         'settings/tokens',
@@ -227,6 +227,7 @@ t.test('teams and grants in the web console', { skip: noBrowser }, async t => {
     await visit('')
     await page.getByRole('heading', { name: 'You have no access to any network yet.' }).waitFor()
     t.strictSame(await page.locator('.places a').allTextContents(), ['Settings'])
+    t.equal(await page.locator('.page-group').count(), 1, 'groups without a page are left out')
     await grant('nils', 'view', '10.3.0.0/16')
     await page.getByRole('link', { name: '10.3.1.0/24' }).waitFor()
     t.equal(await button(page, 'New network').count(), 0)

@@ -1,15 +1,15 @@
 import { Menu } from '@mantine/core'
-import type { ReactNode } from 'react'
+import { Fragment, type ReactNode } from 'react'
 import { useSession } from '../api/session'
 import { Icon } from '../ui/Icon'
 import { t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { navigate, useLocation } from '../ui/route'
 import { useScreen } from '../ui/screen'
-import { mayOpen, routeOf, routes } from './pages'
+import { groupsOf, mayOpen, type Route, routeOf, routes } from './pages'
 
 /** How many tabs fit on each screen in the wordiest language. */
-const TABS_MAX = { narrow: 3, small: 6 }
+const TABS_MAX = { narrow: 3, small: 8 }
 
 /** The main navigation, at the top; on a phone, at the bottom. Pages that do not fit are under "More". */
 export function MainNavigation(): ReactNode {
@@ -22,14 +22,22 @@ export function MainNavigation(): ReactNode {
   const permitted = routes.filter(route => mayOpen(session, route))
   const inBar = isPhone ? permitted.filter(({ icon }) => icon) : permitted.slice(0, tabsMax)
   const inMoreMenu = permitted.filter(route => !inBar.includes(route))
+  const tabOf = (route: Route): ReactNode => (
+    <Link key={route.to} to={route.to} aria-current={route === current ? 'page' : undefined}>
+      {isPhone && route.icon && <Icon name={route.icon} size={18} />}
+      {t(route.name)}
+    </Link>
+  )
   return (
     <nav className="places" aria-label={t('pages')}>
-      {inBar.map(route => (
-        <Link key={route.to} to={route.to} aria-current={route === current ? 'page' : undefined}>
-          {isPhone && route.icon && <Icon name={route.icon} size={18} />}
-          {t(route.name)}
-        </Link>
-      ))}
+      {isPhone
+        ? inBar.map(tabOf)
+        : groupsOf(inBar).map(group => (
+            // biome-ignore lint/a11y/useSemanticElements: a fieldset is for the fields of a form
+            <div key={group.name} className="page-group" role="group" aria-label={t(group.name)}>
+              <div>{group.routes.map(tabOf)}</div>
+            </div>
+          ))}
       {inMoreMenu.length > 0 && (
         <Menu
           position={isPhone ? 'top-end' : 'bottom-start'}
@@ -42,11 +50,16 @@ export function MainNavigation(): ReactNode {
               {t('more')}
             </button>
           </Menu.Target>
-          <Menu.Dropdown miw={170}>
-            {inMoreMenu.map(({ to, name }) => (
-              <Menu.Item key={to} onClick={() => navigate(to)}>
-                {t(name)}
-              </Menu.Item>
+          <Menu.Dropdown className="more-pages" miw={170}>
+            {groupsOf(inMoreMenu).map(group => (
+              <Fragment key={group.name}>
+                <Menu.Label>{t(group.name)}</Menu.Label>
+                {group.routes.map(({ to, name }) => (
+                  <Menu.Item key={to} onClick={() => navigate(to)}>
+                    {t(name)}
+                  </Menu.Item>
+                ))}
+              </Fragment>
             ))}
           </Menu.Dropdown>
         </Menu>

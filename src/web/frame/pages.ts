@@ -8,7 +8,7 @@ import type { IconName } from '../ui/Icon'
 import type { TextKey } from '../ui/i18n'
 import type { PageProps } from '../ui/route'
 
-type Route = {
+export type Route = {
   /** The first path segment after /ui/. */
   readonly to: string
   /** The translation key of the page's name. */
@@ -19,6 +19,9 @@ type Route = {
   /** Whom the page is for; by default, whoever sees any part of the plan. */
   readonly isFor?: (session: Session | undefined) => boolean
 }
+
+/** Pages that stand together in the navigation, under a caption. */
+type Group = { readonly name: TextKey; readonly routes: readonly Route[] }
 
 /** Loads the page's code on the first visit. */
 function lazyPage(load: () => Promise<ComponentType<PageProps>>): ComponentType<PageProps> {
@@ -35,71 +38,99 @@ export const mayOpen = (session: Session | undefined, { isFor }: Route): boolean
   isFor ? isFor(session) : !seesNothing(session)
 
 const networksRoute: Route = { to: '', name: 'networks', icon: 'networks', Page: NetworksPage }
-export const routes: readonly Route[] = [
-  networksRoute,
+const groups: readonly Group[] = [
   {
-    to: 'addresses',
-    name: 'addressesTab',
-    Page: lazyPage(async () => (await import('../table/TablePage')).TablePage),
+    name: 'navPlan',
+    routes: [
+      networksRoute,
+      {
+        to: 'addresses',
+        name: 'addressesTab',
+        Page: lazyPage(async () => (await import('../table/TablePage')).TablePage),
+      },
+      {
+        to: 'vlans',
+        name: 'vlansTab',
+        Page: lazyPage(async () => (await import('../vlans/VlansPage')).VlansPage),
+      },
+      {
+        to: 'sites',
+        name: 'sites',
+        Page: lazyPage(async () => (await import('../sites/SitesPage')).SitesPage),
+      },
+      {
+        to: 'pools',
+        name: 'pools',
+        Page: lazyPage(async () => (await import('../pools/PoolsPage')).PoolsPage),
+      },
+    ],
   },
   {
-    to: 'vlans',
-    name: 'vlansTab',
-    Page: lazyPage(async () => (await import('../vlans/VlansPage')).VlansPage),
+    name: 'navServices',
+    routes: [
+      {
+        to: 'dns',
+        name: 'dns',
+        isFor: session =>
+          readsAll(session) || (session?.grants.some(({ scope }) => scope.zone) ?? false),
+        Page: lazyPage(async () => (await import('../dns/DnsPage')).DnsPage),
+      },
+      {
+        to: 'dhcp',
+        name: 'dhcp',
+        Page: lazyPage(async () => (await import('../dhcp/DhcpPage')).DhcpPage),
+      },
+    ],
   },
   {
-    to: 'sites',
-    name: 'sites',
-    Page: lazyPage(async () => (await import('../sites/SitesPage')).SitesPage),
+    name: 'navActivity',
+    routes: [
+      {
+        to: 'overview',
+        name: 'overview',
+        icon: 'activity',
+        Page: lazyPage(async () => (await import('../overview/OverviewPage')).OverviewPage),
+      },
+      {
+        to: 'history',
+        name: 'history',
+        Page: lazyPage(async () => (await import('../history/HistoryPage')).HistoryPage),
+      },
+    ],
   },
   {
-    to: 'overview',
-    name: 'overview',
-    icon: 'activity',
-    Page: lazyPage(async () => (await import('../overview/OverviewPage')).OverviewPage),
-  },
-  {
-    to: 'pools',
-    name: 'pools',
-    Page: lazyPage(async () => (await import('../pools/PoolsPage')).PoolsPage),
-  },
-  {
-    to: 'history',
-    name: 'history',
-    Page: lazyPage(async () => (await import('../history/HistoryPage')).HistoryPage),
-  },
-  {
-    to: 'dns',
-    name: 'dns',
-    isFor: session =>
-      readsAll(session) || (session?.grants.some(({ scope }) => scope.zone) ?? false),
-    Page: lazyPage(async () => (await import('../dns/DnsPage')).DnsPage),
-  },
-  {
-    to: 'dhcp',
-    name: 'dhcp',
-    Page: lazyPage(async () => (await import('../dhcp/DhcpPage')).DhcpPage),
-  },
-  {
-    to: 'import',
-    name: 'importExport',
-    isFor: session => may(session, 'manage'),
-    Page: lazyPage(async () => (await import('../imports/ImportPage')).ImportPage),
-  },
-  {
-    to: 'cluster',
-    name: 'cluster',
-    icon: 'cluster',
-    isFor: readsAll,
-    Page: lazyPage(async () => (await import('../cluster/ClusterPage')).ClusterPage),
-  },
-  {
-    to: 'settings',
-    name: 'settings',
-    isFor: () => true,
-    Page: lazyPage(async () => (await import('../settings/SettingsPage')).SettingsPage),
+    name: 'navAdministration',
+    routes: [
+      {
+        to: 'import',
+        name: 'importExport',
+        isFor: session => may(session, 'manage'),
+        Page: lazyPage(async () => (await import('../imports/ImportPage')).ImportPage),
+      },
+      {
+        to: 'cluster',
+        name: 'cluster',
+        icon: 'cluster',
+        isFor: readsAll,
+        Page: lazyPage(async () => (await import('../cluster/ClusterPage')).ClusterPage),
+      },
+      {
+        to: 'settings',
+        name: 'settings',
+        isFor: () => true,
+        Page: lazyPage(async () => (await import('../settings/SettingsPage')).SettingsPage),
+      },
+    ],
   },
 ]
+
+export const routes: readonly Route[] = groups.flatMap(group => group.routes)
+
+/** Sorts these pages into their groups, and leaves out the groups that have none of them. */
+export const groupsOf = (shown: readonly Route[]): Group[] =>
+  groups
+    .map(group => ({ ...group, routes: group.routes.filter(route => shown.includes(route)) }))
+    .filter(group => group.routes.length > 0)
 
 /** Pages left out of the navigation bar. Other pages link to them when the feature is in use. */
 const unlistedRoutes: readonly Route[] = [
