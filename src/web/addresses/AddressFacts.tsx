@@ -3,6 +3,7 @@ import { now } from '../api/clock'
 import type { Allocation, Api, CustomValues, TakenAddress } from '../api/types'
 import { exactTime, formatRelativeTime, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
+import { Unbroken } from '../ui/Unbroken'
 import { rangeOf } from './actions'
 import { endsSoon } from './taken'
 
@@ -45,7 +46,7 @@ export function AddressFacts({ record, allocation, reservation }: Props): ReactN
       <Fact name={t('sameMac')} isMono isError>
         {allocation?.duplicate_mac?.map(ip => (
           <Link key={ip} to={`networks/${allocation.network_id}?a=${ip}`} className="same-mac">
-            {ip}
+            <Unbroken>{ip}</Unbroken>
           </Link>
         ))}
       </Fact>
@@ -89,7 +90,9 @@ export function Fact({ name, children, isMono, isError }: FactProps): ReactNode 
   return (
     <>
       <dt>{name}</dt>
-      <dd className={classes}>{children}</dd>
+      <dd className={classes}>
+        {typeof children === 'string' && isMono ? <Unbroken>{children}</Unbroken> : children}
+      </dd>
     </>
   )
 }

@@ -15,6 +15,7 @@ import { PREFIX } from '../parts/customValues'
 import { exactTime, formatRelativeTime, type TextKey, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { showError } from '../ui/Notice'
+import { Unbroken } from '../ui/Unbroken'
 import { otherEndOf, undoOf } from './undo'
 import { WhoHadIt } from './WhoHadIt'
 
@@ -112,7 +113,7 @@ function OtherEnd({ change, vrf }: { readonly change: Change; readonly vrf: stri
     <span className="relation">
       {' '}
       <Link to={network ? `networks/${network.id}?a=${ip}` : `addresses?q=${ip}`} className="mono">
-        {ip}
+        <Unbroken>{ip}</Unbroken>
       </Link>
     </span>
   )
@@ -158,7 +159,16 @@ function Differences({ change }: { readonly change: Change }): ReactNode {
         {title !== null && (
           <span className="quiet">{title ? t(title) : name.slice(PREFIX.length)} </span>
         )}
-        {oldValue && <del>{oldValue}</del>} {newValue && <ins>{newValue}</ins>}
+        {oldValue && (
+          <del>
+            <Unbroken>{oldValue}</Unbroken>
+          </del>
+        )}{' '}
+        {newValue && (
+          <ins>
+            <Unbroken>{newValue}</Unbroken>
+          </ins>
+        )}
       </p>
     )
   })

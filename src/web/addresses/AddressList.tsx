@@ -1,4 +1,5 @@
 // Lists a whole network's addresses, ranges and free stretches. An address is never cut: its row grows instead.
+
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { type ReactNode, type Ref, useEffect, useMemo, useRef } from 'react'
 import { useChangeable } from '../api/rights'
@@ -9,6 +10,7 @@ import { VerdictAt } from '../sightings/Verdicts'
 import { exactTime, formatCount, formatRelativeTime, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { useScreen } from '../ui/screen'
+import { Unbroken } from '../ui/Unbroken'
 import { setHovered, useIsHovered } from './grid/hover'
 import { linkToRange } from './ranges/RangeBar'
 import { formatSpan, fullnessOfRange, labelOfRange } from './ranges/ranges'
@@ -157,7 +159,7 @@ function ListRow(props: RowProps): ReactNode {
         <Link
           to={range ? linkToRange(range) : `networks/${network.id}${withViewParams(`?a=${ip}`)}`}
         >
-          {formatSpan(network, item)}
+          <Unbroken>{formatSpan(network, item)}</Unbroken>
         </Link>
       </span>
       {range ? (

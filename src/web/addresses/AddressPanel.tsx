@@ -19,6 +19,7 @@ import { Icon } from '../ui/Icon'
 import { t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { showNotice } from '../ui/Notice'
+import { Unbroken } from '../ui/Unbroken'
 import { AddressFacts, Fact } from './AddressFacts'
 import { AddressHistory } from './AddressHistory'
 import { AskFirst } from './AskFirst'
@@ -72,7 +73,9 @@ export function AddressPanel(props: Props): ReactNode {
   return (
     <aside ref={panelRef} className="panel" aria-label={ip} tabIndex={-1}>
       <header>
-        <h2 className="mono">{ip}</h2>
+        <h2 className="mono">
+          <Unbroken>{ip}</Unbroken>
+        </h2>
         <ActionIcon aria-label={t('copy')} title={t('copy')} onClick={() => void copyAddress()}>
           <Icon name="copy" />
         </ActionIcon>

@@ -10,6 +10,7 @@ import { changedValues } from '../parts/customValues'
 import { FormButtons, splitList, textOf, useSubmit } from '../ui/Form'
 import { Icon } from '../ui/Icon'
 import { type TextKey, t } from '../ui/i18n'
+import { Unbroken } from '../ui/Unbroken'
 import { AddressHistory } from './AddressHistory'
 import { type AllocationFields, allocate, allocateBoth } from './actions'
 import { timeIn } from './durations'
@@ -73,7 +74,9 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
   return (
     <form ref={form} className="give-out" onSubmit={submit}>
       <header>
-        <b className="mono">{formatAddress(version, address)}</b>
+        <b className="mono">
+          <Unbroken>{formatAddress(version, address)}</Unbroken>
+        </b>
         <ActionIcon size="sm" aria-label={t('close')} onClick={onClose}>
           <Icon name="cross" size={14} />
         </ActionIcon>

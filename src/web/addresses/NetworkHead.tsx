@@ -16,6 +16,9 @@ import { Icon } from '../ui/Icon'
 import { t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { navigate } from '../ui/route'
+import { Unbroken } from '../ui/Unbroken'
+import { DeviceSettings } from './DeviceSettings'
+import { HeadFact } from './HeadFact'
 import { Neighbours } from './Neighbours'
 import { useNetworkDetails } from './queries'
 
@@ -43,7 +46,6 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
     labels,
     labelNames,
     inherited,
-    gateway,
     place: networkLocation,
     tags,
   } = branch.network
@@ -56,30 +58,29 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
         <Link to="">{vrf}</Link>
         {ancestorsOf(branch).map(({ network }) => (
           <Link key={network.id} to={`networks/${network.id}`}>
-            <span className="mono">{network.cidr}</span> {network.name}
+            <span className="mono">
+              <Unbroken>{network.cidr}</Unbroken>
+            </span>{' '}
+            {network.name}
           </Link>
         ))}
       </nav>
       <div>
         <h1>
-          <span className="mono">{cidr}</span> <span className="cut">{name}</span>
+          <span className="mono">
+            <Unbroken>{cidr}</Unbroken>
+          </span>{' '}
+          <span className="cut">{name}</span>
           <Neighbours branch={branch} />
         </h1>
         <Fullness branch={branch} />
         {branch.network.percentOutsideRanges !== null && (
           <span className="quiet">{t('outsideRanges')}</span>
         )}
-        <Fact name={t('vlan')}>{vlan && `${vlan} ${vlanName ?? ''}`}</Fact>
-        <Fact name={t('gateway')}>
-          {gateway && (
-            <>
-              <span className="mono">{gateway}</span> {details?.gateway_name}
-            </>
-          )}
-        </Fact>
-        <Fact name={t('place')}>{networkLocation}</Fact>
+        <HeadFact name={t('vlan')}>{vlan && `${vlan} ${vlanName ?? ''}`}</HeadFact>
+        <HeadFact name={t('place')}>{networkLocation}</HeadFact>
         {(['tenant', 'site', 'role'] as const).map(key => (
-          <Fact key={key} name={t(key)}>
+          <HeadFact key={key} name={t(key)}>
             {labels[key] ? (
               <LabelText
                 name={labelNames[key]}
@@ -87,12 +88,12 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
                 site={key === 'site' ? labels.site : undefined}
               />
             ) : null}
-          </Fact>
+          </HeadFact>
         ))}
-        <Fact name={t('networkStatus')}>
+        <HeadFact name={t('networkStatus')}>
           {(labels.status ?? 'active') === 'active' ? null : statusText(labels.status)}
-        </Fact>
-        <Fact name={t('tags')}>{plainTags(tags).join(', ')}</Fact>
+        </HeadFact>
+        <HeadFact name={t('tags')}>{plainTags(tags).join(', ')}</HeadFact>
         {children}
         <EditNetwork network={branch.network} />
         <CopyNetwork network={branch.network} />
@@ -114,9 +115,9 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
         )}
         {/* These load later, so they go last to avoid shifting the layout. */}
         {Object.entries(customValues).map(([field, value]) => (
-          <Fact key={field} name={field}>
+          <HeadFact key={field} name={field}>
             {String(value)}
-          </Fact>
+          </HeadFact>
         ))}
         <HolderSection
           names={details?.holders}
@@ -125,6 +126,7 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
           place={{ network_id: branch.network.id }}
         />
       </div>
+      <DeviceSettings network={branch.network} />
     </header>
   )
 }
@@ -140,21 +142,5 @@ export function OutsideHead({ vrf }: { readonly vrf: string }): ReactNode {
         <h1>{t('outsideAnyNetwork')}</h1>
       </div>
     </header>
-  )
-}
-
-/** A labelled value; renders nothing if the value is empty. */
-function Fact({
-  name,
-  children,
-}: {
-  readonly name: string
-  readonly children: ReactNode
-}): ReactNode {
-  if (children === null || children === '') return null
-  return (
-    <span className="fact">
-      <span className="quiet">{name}</span> {children}
-    </span>
   )
 }

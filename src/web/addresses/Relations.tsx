@@ -1,10 +1,12 @@
 // The DNS records and DHCP settings that refer to an address, and the other addresses of its name or MAC.
+
 import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
 import { pageOf } from '../dns/zones'
 import { liveQueryKey, useData } from '../parts/useData'
 import { t } from '../ui/i18n'
 import { Link } from '../ui/Link'
+import { Unbroken } from '../ui/Unbroken'
 import { Fact } from './AddressFacts'
 
 type Props = { readonly vrf: string; readonly ip: string }
@@ -65,7 +67,7 @@ export function RelationFacts(
           others.map(({ allocation_id, network_id, ip, vrf, same_name, same_mac }) => (
             <div key={allocation_id} className="relation">
               <Link to={`networks/${network_id}?a=${ip}`} className="mono">
-                {ip}
+                <Unbroken>{ip}</Unbroken>
               </Link>{' '}
               <span className="quiet small">
                 {[vrf !== props.vrf && vrf, same_name && t('sameName'), same_mac && t('sameMac')]

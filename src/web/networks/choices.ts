@@ -6,7 +6,7 @@ import type { Api, Scope } from '../api/types'
 import { liveQueryKey, useData, usePart } from '../parts/useData'
 import { networkTreeKey } from './tree/tree-query'
 
-export type Vlan = Pick<Api.NumberClaim, 'id' | 'value' | 'name' | 'pool_name'>
+export type Vlan = Pick<Api.NumberClaim, 'id' | 'value' | 'name' | 'pool_name' | 'networks'>
 
 const vlansKey = liveQueryKey('vlan choices')
 refreshWhen(vlansKey, change => !isAddressChange(change) && 'by-size')

@@ -1,4 +1,5 @@
 import type { KeyboardEvent, ReactNode } from 'react'
+import { Unbroken } from '../ui/Unbroken'
 
 export type Column<Row> = {
   readonly title: string
@@ -36,7 +37,7 @@ export function List<Row>(props: Props<Row>): ReactNode {
           <tr key={keyOf(row)} className={isSelected?.(row) ? 'picked' : ''}>
             {columns.map(({ title, cell, cellClass }) => (
               <td key={title} className={cellClass} data-title={title}>
-                {cell(row)}
+                {withUnbrokenAddresses(cell(row))}
               </td>
             ))}
           </tr>
@@ -45,6 +46,9 @@ export function List<Row>(props: Props<Row>): ReactNode {
     </table>
   )
 }
+
+const withUnbrokenAddresses = (content: ReactNode): ReactNode =>
+  typeof content === 'string' ? <Unbroken>{content}</Unbroken> : content
 
 const rowOffsetByKey: { readonly [key: string]: number } = { ArrowDown: 1, ArrowUp: -1 }
 

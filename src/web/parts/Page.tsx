@@ -1,4 +1,5 @@
 // The layout of the pages other than the network view: a headline, a list, and a panel for the selected item.
+import { Unbroken } from '../ui/Unbroken'
 import './parts.css'
 import { ActionIcon } from '@mantine/core'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
@@ -53,7 +54,9 @@ export function Panel({ title, isMono, onClose, children }: PanelProps): ReactNo
       onKeyDown={event => event.key === 'Escape' && onClose()}
     >
       <header>
-        <h2 className={isMono ? 'mono' : ''}>{title}</h2>
+        <h2 className={isMono ? 'mono' : ''}>
+          <Unbroken>{title}</Unbroken>
+        </h2>
         <ActionIcon aria-label={t('close')} onClick={onClose}>
           <Icon name="cross" />
         </ActionIcon>

@@ -1,4 +1,5 @@
 // The tab "Seen" of a network's page: what scans found there, by verdict.
+import { Unbroken } from '../ui/Unbroken'
 import '../parts/parts.css'
 import { Button } from '@mantine/core'
 import { useInfiniteQuery } from '@tanstack/react-query'
@@ -126,7 +127,7 @@ function Rows({ network, verdict }: RowsProps): ReactNode {
       title: t('address'),
       cell: ({ ip }) => (
         <Link to={`networks/${network.id}${withViewParams(`?a=${ip}`)}`} className="mono row-link">
-          {ip}
+          <Unbroken>{ip}</Unbroken>
         </Link>
       ),
     },
@@ -167,12 +168,25 @@ function macCell({
   mac_address: mac,
   expected_mac_address: expected,
 }: Sighting): ReactNode {
-  if (verdict !== 'other_mac') return mac && <span className="mono">{mac}</span>
+  if (verdict !== 'other_mac')
+    return (
+      mac && (
+        <span className="mono">
+          <Unbroken>{mac}</Unbroken>
+        </span>
+      )
+    )
   return (
     <>
-      <span className="mono wrong-word">{mac}</span>&ensp;
+      <span className="mono wrong-word">
+        <Unbroken>{mac}</Unbroken>
+      </span>
+      &ensp;
       <span className="quiet expected">
-        {t('seenInsteadOf')} <span className="mono">{expected}</span>
+        {t('seenInsteadOf')}{' '}
+        <span className="mono">
+          <Unbroken>{expected}</Unbroken>
+        </span>
       </span>
     </>
   )

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Link } from '../ui/Link'
+import { Unbroken } from '../ui/Unbroken'
 import type { VlanNetworks } from './vlans'
 
 export function NetworkLinks({ networks }: { readonly networks: VlanNetworks }): ReactNode {
@@ -9,7 +10,7 @@ export function NetworkLinks({ networks }: { readonly networks: VlanNetworks }):
       {networks.map(({ id, cidr, vrf }) => (
         <li key={id}>
           <Link to={`networks/${id}`} className="mono above">
-            {cidr}
+            <Unbroken>{cidr}</Unbroken>
           </Link>{' '}
           <span className="quiet">{vrf}</span>
         </li>

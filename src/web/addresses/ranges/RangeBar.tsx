@@ -5,6 +5,7 @@ import type { Network } from '../../networks/tree/tree'
 import { FormPopover } from '../../ui/FormPopover'
 import { t } from '../../ui/i18n'
 import { Link } from '../../ui/Link'
+import { Unbroken } from '../../ui/Unbroken'
 import { withViewParams } from '../useViewParams'
 import { RangeForm } from './RangeForm'
 import { formatSpan, fullnessOfRange, type NamedRange, type Span } from './ranges'
@@ -23,7 +24,9 @@ export function RangeBar({ network, ranges }: Props): ReactNode {
         <Link key={range.record.id} to={linkToRange(range)}>
           {range.isDhcp && range.record.name?.toUpperCase() !== 'DHCP' && <b>{t('dhcp')}</b>}
           {range.record.name && <b className="cut">{range.record.name}</b>}
-          <span className="mono">{formatSpan(network, range)}</span>
+          <span className="mono">
+            <Unbroken>{formatSpan(network, range)}</Unbroken>
+          </span>
           <span className={range.record.next_ip ? 'quiet' : 'wrong-word'}>
             {fullnessOfRange(range.record)}
           </span>

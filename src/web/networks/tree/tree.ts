@@ -12,6 +12,8 @@ export type Network = Block & {
   readonly vrf: string
   readonly name: string
   readonly gateway: string | null
+  /** Whether hosts may also have its first and last address. */
+  readonly isAllUsable: boolean
   readonly vlan: number | null
   readonly vlanName: string | null
   /** Its own, or else those that it inherits. */
@@ -108,6 +110,7 @@ export function readNetwork(row: NetworkInTree): Network {
     vrf,
     name,
     gateway: row.gateway ?? null,
+    isAllUsable: row.all_usable ?? false,
     vlan,
     vlanName,
     labels,
@@ -258,6 +261,9 @@ export function matcherOf(filter: string): (network: Network) => boolean {
 /** Also counts the children that are not loaded. */
 export const childCountOf = ({ network, children }: TreeNode): number =>
   network.childCount || children.length
+
+export const isFullyLoaded = ({ byId }: NetworkTreeData): boolean =>
+  [...byId.values()].every(({ network, children }) => children.length >= network.childCount)
 
 /** Ids of the networks at `depth` or deeper that have children. */
 export function collapsibleIds(roots: Roots, depth: number): Set<string> {

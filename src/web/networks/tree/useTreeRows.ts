@@ -6,7 +6,7 @@ import { searchTextOf, useSearchText } from '../../parts/search-text'
 import { showError } from '../../ui/Notice'
 import { navigate } from '../../ui/route'
 import { parseAddress } from '../cidr'
-import { matcherOf, type NetworkTreeData, type Row, rowsOf } from './tree'
+import { isFullyLoaded, matcherOf, type NetworkTreeData, type Row, rowsOf } from './tree'
 import { treeOptions } from './tree-query'
 import { type OpenTree, rerooted } from './useOpenTree'
 
@@ -30,13 +30,7 @@ export function useTreeRows(
   withFree: boolean,
 ): TreeRows {
   // A small plan is loaded completely, and is filtered without a request.
-  const isComplete = useMemo(
-    () =>
-      [...forest.byId.values()].every(
-        ({ network, children }) => children.length >= network.childCount,
-      ),
-    [forest],
-  )
+  const isComplete = useMemo(() => isFullyLoaded(forest), [forest])
   const typed = searchTextOf(filter)
   const q = useSearchText(filter)
   const [more, setMore] = useState({ q, limit: MATCHES_PER_PAGE })
