@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import type { Allocation } from '../api/types'
 import { t } from '../ui/i18n'
 import { Link } from '../ui/Link'
+import { Unbroken } from '../ui/Unbroken'
 import type { Page } from './figures'
 import { useListed } from './useListed'
 import { VrfMark } from './VrfMark'
@@ -18,7 +19,7 @@ export function Conflicts({ found: conflicts }: { readonly found: Page<Allocatio
         {shown.map(({ id, ip, network_id, hostname, former_mac_addresses: formerMacs = [] }) => (
           <li key={id}>
             <Link to={`networks/${network_id}?a=${ip}`} className="mono">
-              {ip}
+              <Unbroken>{ip}</Unbroken>
             </Link>
             <span className="cut grow">
               <VrfMark networkId={network_id} />

@@ -9,6 +9,7 @@ import { useMayChange } from '../api/rights'
 import type { Allocation, Api } from '../api/types'
 import { exactTime, formatRelativeTime, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
+import { Unbroken } from '../ui/Unbroken'
 import type { ExpiringItem, Page } from './figures'
 import { useListed } from './useListed'
 import { VrfMark } from './VrfMark'
@@ -86,10 +87,12 @@ function Line({ item, addresses, name, action, onChoose }: LineProps): ReactNode
   return (
     <li>
       {network_id === null ? (
-        <span className="mono">{addresses}</span>
+        <span className="mono">
+          <Unbroken>{addresses}</Unbroken>
+        </span>
       ) : (
         <Link to={`networks/${network_id}?a=${ip}`} className="mono">
-          {addresses}
+          <Unbroken>{addresses}</Unbroken>
         </Link>
       )}
       <span className="cut grow">

@@ -9,7 +9,7 @@ type Props = { readonly children: string | null | undefined }
 
 /**
  * Text whose addresses each stay on one line. An address that is wider than the nearest CSS container gets a smaller
- * font; see `.unbroken` in base.css.
+ * font; see `.whole-address` in base.css.
  */
 export function Unbroken({ children }: Props): ReactNode {
   return children?.split(ADDRESS).map((part, index) =>
@@ -19,7 +19,7 @@ export function Unbroken({ children }: Props): ReactNode {
       <span
         // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a text have no other identity
         key={index}
-        className="unbroken"
+        className="whole-address"
         data-long={part.length > CHARS_MAX.besideLabel || undefined}
         data-very-long={part.length > CHARS_MAX.besideButtons || undefined}
         style={{ '--chars': part.length } as CSSProperties}

@@ -12,7 +12,7 @@ const { readNetwork } = await importWebModule<{ readNetwork(row: object): object
   'networks/tree/tree.ts',
 )
 const { netmaskOf, broadcastOf, areOnSameVlan } = await importWebModule<SettingsModule>(
-  'addresses/device-settings.ts',
+  'addresses/head/device-settings.ts',
 )
 const network = (cidr: string, more = {}): object =>
   readNetwork({ cidr, vrf: 'default', tags: [], ...more })

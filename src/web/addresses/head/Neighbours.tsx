@@ -1,14 +1,14 @@
 import { ActionIcon, Menu } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { queryClient } from '../api/client'
-import { nameWithSite } from '../networks/network-choices'
-import { childCountOf, type TreeNode } from '../networks/tree/tree'
-import { type TreePart, treeOptions, useTreePart } from '../networks/tree/tree-query'
-import { Icon } from '../ui/Icon'
-import { t } from '../ui/i18n'
-import { useKeys } from '../ui/keys'
-import { showError } from '../ui/Notice'
-import { navigate } from '../ui/route'
+import { queryClient } from '../../api/client'
+import { nameWithSite } from '../../networks/network-choices'
+import { childCountOf, type TreeNode } from '../../networks/tree/tree'
+import { type TreePart, treeOptions, useTreePart } from '../../networks/tree/tree-query'
+import { Icon } from '../../ui/Icon'
+import { t } from '../../ui/i18n'
+import { useKeys } from '../../ui/keys'
+import { showError } from '../../ui/Notice'
+import { navigate } from '../../ui/route'
 
 /** There may be thousands of siblings, so only the nearest are listed. */
 const SHOWN_MAX = 50

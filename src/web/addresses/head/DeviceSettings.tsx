@@ -1,17 +1,17 @@
 // The line of a network's page that has what one needs to configure a device.
 import { Fragment, type ReactNode } from 'react'
-import { canHaveScope } from '../dhcp/scope'
-import { depthIn, useScopes } from '../dhcp/scopes'
-import { useVlans } from '../networks/choices'
-import { parseBlock } from '../networks/cidr'
-import { type Network, networksIn } from '../networks/tree/tree'
-import { useTreePart } from '../networks/tree/tree-query'
-import { t } from '../ui/i18n'
-import { Link } from '../ui/Link'
-import { Unbroken } from '../ui/Unbroken'
+import { canHaveScope } from '../../dhcp/scope'
+import { depthIn, useScopes } from '../../dhcp/scopes'
+import { useVlans } from '../../networks/choices'
+import { parseBlock } from '../../networks/cidr'
+import { type Network, networksIn } from '../../networks/tree/tree'
+import { useTreePart } from '../../networks/tree/tree-query'
+import { t } from '../../ui/i18n'
+import { Link } from '../../ui/Link'
+import { Unbroken } from '../../ui/Unbroken'
+import { useNetworkDetails } from '../queries'
 import { areOnSameVlan, broadcastOf, netmaskOf } from './device-settings'
 import { HeadFact } from './HeadFact'
-import { useNetworkDetails } from './queries'
 
 const OTHER_NETWORKS_MAX = 8
 

@@ -1,6 +1,6 @@
 // What a device on a network is configured with, as far as it follows from the network itself.
-import { formatAddress, sizeOf } from '../networks/cidr'
-import type { Network } from '../networks/tree/tree'
+import { formatAddress, sizeOf } from '../../networks/cidr'
+import type { Network } from '../../networks/tree/tree'
 
 /** A /31 (RFC 3021) and a /32 have no broadcast address. */
 const BROADCAST_LENGTH_MAX = 30
