@@ -111,6 +111,7 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
     await page.getByText('40 addresses').waitFor()
     await page.getByRole('button', { name: 'Edit' }).last().click()
     await page.getByLabel('Location', { exact: true }).fill('new')
+    await page.getByRole('button', { name: 'Preview' }).click()
     await page.getByRole('button', { name: 'Change 40' }).click()
     await page.getByText('40 updated.').waitFor()
     t.same(await locations(), ['new'])

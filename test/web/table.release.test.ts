@@ -67,6 +67,7 @@ t.test('the table of addresses', { skip: noBrowser }, async t => {
     await selectAll.click()
     await bar.getByRole('button', { name: 'Edit' }).click()
     await bar.getByRole('textbox', { name: 'Description' }).fill('moved')
+    await bar.getByRole('button', { name: 'Preview' }).click()
     await bar.getByRole('button', { name: 'Change 2' }).click()
     await page.getByRole('cell', { name: 'moved' }).nth(1).waitFor()
     await world.post('api/v1/allocations', { network_id: id, assigned_to: 'Zoe' })

@@ -47,6 +47,21 @@ export function useMayManageAll(place: Place): boolean {
   )
 }
 
+/** Asks the node which of the rows the user may change. */
+export async function readChangeable(
+  ids: readonly string[],
+  signal: AbortSignal,
+): Promise<Set<string>> {
+  const found: string[] = []
+  for (let start = 0; start < ids.length; start += IDS_MAX) {
+    const query = { ids: ids.slice(start, start + IDS_MAX).join() }
+    found.push(
+      ...(await call({ method: 'GET', path: '/api/v1/access/changeable', query }, { signal })),
+    )
+  }
+  return new Set(found)
+}
+
 /** Those of the rows that the user may change. With grants the node is asked, which alone knows who created a row. */
 export function useChangeable(ids: readonly string[]): readonly string[] {
   const session = useSession()
@@ -54,22 +69,7 @@ export function useChangeable(ids: readonly string[]): readonly string[] {
   const isAsked = !mayChangeAll && ids.length > 0 && may(session, 'allocate')
   const { data } = useQuery({
     queryKey: ['changeable', isAsked && ids],
-    queryFn: async ({ signal }) => {
-      const found: string[] = []
-      for (let start = 0; start < ids.length; start += IDS_MAX) {
-        found.push(
-          ...(await call(
-            {
-              method: 'GET',
-              path: '/api/v1/access/changeable',
-              query: { ids: ids.slice(start, start + IDS_MAX).join() },
-            },
-            { signal },
-          )),
-        )
-      }
-      return new Set(found)
-    },
+    queryFn: ({ signal }) => readChangeable(ids, signal),
     enabled: isAsked,
     placeholderData: keepPreviousData,
   })

@@ -5,10 +5,16 @@ import { MoveSeveralButton } from '../addresses/MoveButton'
 import { Icon } from '../ui/Icon'
 import { t } from '../ui/i18n'
 import { BulkEditForm } from './BulkEditForm'
+import { currentJob } from './current-job'
+import { JobPanel } from './JobPanel'
 import { ReleaseQuestion } from './ReleaseQuestion'
+import { type Matches, SelectAllMatches } from './SelectAllMatches'
 import { clearSelection, isReservation, type Kind, useSelection } from './selection'
 
-export function BulkActionBar({ kind }: { readonly kind: Kind }): ReactNode {
+type Props = { readonly kind: Kind; readonly matches: Matches | undefined }
+
+export function BulkActionBar({ kind, matches }: Props): ReactNode {
+  const job = currentJob.use()
   const selection = useSelection()
   const [isEditing, setEditing] = useState(false)
   const [isAsking, setAsking] = useState(false)
@@ -16,7 +22,15 @@ export function BulkActionBar({ kind }: { readonly kind: Kind }): ReactNode {
   useEffect(() => clearSelection, [])
   const ids = [...(selection.kind === kind ? selection.ids : [])]
   const n = ids.length
+  if (job?.kind === kind)
+    return (
+      <section className="many" aria-label={t('selection')}>
+        <JobPanel job={job} />
+      </section>
+    )
   if (n === 0) return null
+  const { leftOut } = selection
+  const offersMatches = matches && leftOut === undefined && matches.count > n
   const releasable = kind === 'address' ? ids.filter(id => !isReservation(id)) : []
   const isFormOpen = isEditing || isAsking
   const closeForm = (): void => {
@@ -29,7 +43,7 @@ export function BulkActionBar({ kind }: { readonly kind: Kind }): ReactNode {
       aria-label={t('selection')}
       onKeyDown={event => event.key === 'Escape' && (isFormOpen ? closeForm() : clearSelection())}
     >
-      {isEditing && <BulkEditForm kind={kind} ids={ids} onClose={closeForm} />}
+      {isEditing && <BulkEditForm selection={selection} onClose={closeForm} />}
       {isAsking && (
         <ReleaseQuestion
           ids={releasable}
@@ -39,6 +53,9 @@ export function BulkActionBar({ kind }: { readonly kind: Kind }): ReactNode {
       )}
       <div className="many-bar">
         <b>{t(kind === 'network' ? 'nNetworks' : 'nAddresses', { n })}</b>
+        {offersMatches && !isFormOpen && (
+          <SelectAllMatches key={matches.key} kind={kind} matches={matches} />
+        )}
         {!isFormOpen && <Button onClick={() => setEditing(true)}>{t('edit')}</Button>}
         {!isFormOpen && <MoveSeveralButton ids={releasable} onDone={clearSelection} />}
         {releasable.length > 0 && !isFormOpen && (
@@ -49,6 +66,7 @@ export function BulkActionBar({ kind }: { readonly kind: Kind }): ReactNode {
         <ActionIcon aria-label={t('deselect')} onClick={clearSelection}>
           <Icon name="cross" />
         </ActionIcon>
+        {leftOut ? <span className="quiet">{t('bulkLeftOut', { n: leftOut })}</span> : null}
       </div>
     </section>
   )

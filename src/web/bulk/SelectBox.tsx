@@ -1,6 +1,8 @@
 import './many.css'
 import { Checkbox } from '@mantine/core'
 import { lazy, type MouseEvent, type ReactNode, Suspense } from 'react'
+import { currentJob } from './current-job'
+import type { Matches } from './SelectAllMatches'
 import { clearSelection, type Kind, selectAll, toggle, useSelection } from './selection'
 
 type Props = {
@@ -59,13 +61,21 @@ const BulkActionBar = lazy(async () => ({
   default: (await import('./BulkActionBar')).BulkActionBar,
 }))
 
+type BarProps = {
+  readonly kind: Kind
+  /** Given if the list has matches that are not loaded. */
+  readonly matches?: Matches | undefined
+}
+
 /** Lazily loads the bulk action bar once a row is selected. */
-export function SelectionBar({ kind }: { readonly kind: Kind }): ReactNode {
+export function SelectionBar({ kind, matches }: BarProps): ReactNode {
   const selection = useSelection()
-  if (selection.kind !== kind || selection.ids.size === 0) return null
+  const hasJob = currentJob.use()?.kind === kind
+  const hasSelection = selection.kind === kind && selection.ids.size > 0
+  if (!hasSelection && !hasJob) return null
   return (
     <Suspense>
-      <BulkActionBar kind={kind} />
+      <BulkActionBar kind={kind} matches={matches} />
     </Suspense>
   )
 }

@@ -6,7 +6,12 @@ export type Selection = {
   readonly kind: Kind
   /** Ids of networks, or of allocations and reservations. */
   readonly ids: ReadonlySet<string>
+  /** Only if all matches of a filter were selected: how many of them the user cannot change. */
+  readonly leftOut?: number | undefined
 }
+
+/** The most matches that can be selected at once. A preview reads each of them with a request of its own. */
+export const ROWS_MAX = 5000
 
 export const isReservation = (id: string): boolean => id.startsWith('reservation-')
 
@@ -36,6 +41,6 @@ export function toggle(kind: Kind, id: string, order?: readonly string[]): void 
   selection.set({ kind, ids })
 }
 
-export function selectAll(kind: Kind, ids: readonly string[]): void {
-  selection.set({ kind, ids: new Set(ids) })
+export function selectAll(kind: Kind, ids: readonly string[], leftOut?: number): void {
+  selection.set({ kind, ids: new Set(ids), leftOut })
 }

@@ -6,6 +6,7 @@ import { SelectAllBox, SelectBox } from '../bulk/SelectBox'
 import { t } from '../ui/i18n'
 import { useScreen } from '../ui/screen'
 import { addressText, type Column, type Row } from './columns'
+import { isEditable } from './matches'
 import { changeView } from './view'
 
 const ROW_HEIGHT = { wide: 30, phone: 44 }
@@ -21,8 +22,6 @@ type Props = {
   /** null while no page can be asked for. */
   readonly loadMore: (() => unknown) | null
 }
-
-const isEditable = ({ state }: Row): boolean => state !== 'held'
 
 export function Rows({ rows, total, columns, sort, isStale, loadMore }: Props): ReactNode {
   const scroller = useRef<HTMLDivElement>(null)

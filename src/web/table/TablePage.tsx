@@ -19,6 +19,7 @@ import { Loading } from '../ui/Loading'
 import { CopyListUrl } from './CopyListUrl'
 import { allColumns, type Column, type Row, shownNames } from './columns'
 import { Filters } from './Filters'
+import { readMatches } from './matches'
 import { Rows } from './Rows'
 import { type LoadedPages, type Question, urgencyForTable } from './table-changes'
 import { changeView, filterNames, useView, type View } from './view'
@@ -79,6 +80,11 @@ export function TablePage(): ReactNode {
   })
   const canLoadMore = list.hasNextPage && !list.isFetching && !list.isError
   const isFiltered = filterNames.some(name => view[name] !== '')
+  const matches = {
+    key: questionKey,
+    count: total ?? 0,
+    read: (signal: AbortSignal) => readMatches(question, signal),
+  }
   return (
     <div className="table-page">
       <title>{`${t('addresses')} · ipam`}</title>
@@ -117,7 +123,7 @@ export function TablePage(): ReactNode {
           </Button>
         </p>
       )}
-      <SelectionBar kind="address" />
+      <SelectionBar kind="address" matches={list.hasNextPage ? matches : undefined} />
     </div>
   )
 }

@@ -10,6 +10,7 @@ import {
   useRef,
   useState,
 } from 'react'
+import { NetworkMatches } from '../../bulk/NetworkMatches'
 import { SelectionBar } from '../../bulk/SelectBox'
 import { MarkedScopes, useMarkedScopes } from '../../dhcp/ScopeMark'
 import { ShowMore } from '../../parts/ShowMore'
@@ -148,6 +149,7 @@ export function NetworkTree({ tree }: { readonly tree: OpenTree }): ReactNode {
         columns={chosenColumns}
         onColumns={isNarrow || isCompact ? undefined : chooseColumns}
       />
+      <NetworkMatches filter={deferredFilter} within={tree.within} found={found} />
       {!isPhone && (
         <div className="tree-row tree-head" style={{ gridTemplateColumns: gridTemplate }}>
           <span>

@@ -1,0 +1,71 @@
+// Shows what a bulk edit would change, and asks for confirmation.
+import { Button } from '@mantine/core'
+import { type ReactNode, useEffect, useRef } from 'react'
+import { statusText } from '../networks/labels'
+import { t } from '../ui/i18n'
+import { PreviewWarnings } from '../ui/Warnings'
+import { fields } from './fields'
+import type { Plan } from './plan'
+import type { Kind } from './selection'
+
+const ROWS_SHOWN_MAX = 100
+
+type Props = {
+  readonly kind: Kind
+  readonly plan: Plan
+  readonly onConfirm: () => void
+  readonly onBack: () => void
+}
+
+export function EditPreview({ kind, plan, onConfirm, onBack }: Props): ReactNode {
+  const { changes, sameCount, goneCount, warnings } = plan
+  const n = changes.length
+  const summary = useRef<HTMLParagraphElement>(null)
+  // The summary takes the focus, so that a second Enter confirms nothing.
+  useEffect(() => summary.current?.focus(), [])
+  const columns = [...fields[kind], ['tags', 'tags'] as const].filter(([name]) =>
+    changes.some(({ after }) => name in after),
+  )
+  return (
+    <div className="many-step">
+      <p ref={summary} tabIndex={-1}>
+        <b>{t('bulkWillChange', { done: n, total: n + sameCount + goneCount })}</b>{' '}
+        {sameCount > 0 && t('bulkAlready', { n: sameCount })}{' '}
+        {goneCount > 0 && t('bulkGone', { n: goneCount })}
+      </p>
+      {n > 0 && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: it must be possible to scroll by keyboard
+        <section className="many-changes" aria-label={t('bulkPreview')} tabIndex={0}>
+          <PreviewWarnings warnings={warnings} />
+          <ul>
+            {changes.slice(0, ROWS_SHOWN_MAX).map(({ id, name: rowName, before, after }) => (
+              <li key={id}>
+                <span className="mono">{rowName}</span>
+                {columns
+                  .filter(([name]) => name in after)
+                  .map(([name, label]) => (
+                    <span key={name}>
+                      <span className="quiet">{t(label)}: </span>
+                      {shown(name, before[name])} → <b>{shown(name, after[name])}</b>
+                    </span>
+                  ))}
+              </li>
+            ))}
+          </ul>
+          {n > ROWS_SHOWN_MAX && <p className="quiet">{t('andMore', { n: n - ROWS_SHOWN_MAX })}</p>}
+        </section>
+      )}
+      <div className="buttons">
+        {n > 0 && <Button onClick={onConfirm}>{t('changeN', { n })}</Button>}
+        <Button variant="subtle" onClick={onBack}>
+          {t('bulkBack')}
+        </Button>
+      </div>
+    </div>
+  )
+}
+
+function shown(name: string, value: unknown): ReactNode {
+  if (name === 'status') return statusText(String(value ?? 'active'))
+  return [value ?? []].flat().join(', ') || <i>{t('empty')}</i>
+}
