@@ -115,9 +115,11 @@ t.test('bulk editing', { skip: noBrowser }, async t => {
     const page = await world.openAs(t, 'admin', 'networks?q=branch')
     await button(page, 'Select all 104 matches').click()
     await button(page, 'Edit').click()
+    // The selection no longer depends on the filter.
+    await page.getByRole('textbox', { name: 'Filter' }).fill('')
     await field(page, 'VLAN').fill('9999')
     await button(page, 'Preview').click()
-    t.match(await bar(page).getByRole('alert').innerText(), /4094/)
+    t.match(await bar(page).getByRole('alert').textContent(), /4094/)
     await field(page, 'Change VLAN').uncheck()
     await field(page, 'Site').fill('Berlin')
     await field(page, 'Change Tenant').check()
