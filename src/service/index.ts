@@ -307,6 +307,7 @@ export { type PlannedRename, planSiteRename } from './sites/rename.js'
 export { planSiteRenameUndo, siteRenameAt } from './sites/rename-history.js'
 export { type RenameSummary, readRenameSummary, summaryOfPlan } from './sites/rename-summary.js'
 export { poolsOfSite } from './sites/site-pools.js'
+export { siteRootsOf } from './sites/site-roots.js'
 export { sortInSlices } from './sort-in-slices.js'
 export {
   type NetworkCandidates,

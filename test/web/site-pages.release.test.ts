@@ -53,7 +53,7 @@ t.test('the life of a site', { skip: noBrowser, timeout: 500_000 }, async t => {
     await link('Berlin').click()
     await link('not served').waitFor()
     await button('Copy').click()
-    await page.getByPlaceholder('10.0.0.0/8').waitFor()
+    await page.getByText('the next free /16 in 10.0.0.0/8').waitFor()
     await page.getByLabel('Copy 2001:db8:3::/48 to').fill('2001:db8:4::/48')
     await page.getByLabel('New site').fill('München Süd')
     await button('Preview').click()

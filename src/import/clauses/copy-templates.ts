@@ -22,6 +22,7 @@ export const copyTemplates = {
   'row-copy-other-labels':
     'These copies inherit a different site or tenant from their parent network: {list}.',
   'row-copy-wires': 'The copies share no wire with these, which lie outside: {list}.',
+  'row-copy-left-out': 'These networks of the site are not copied: {list}.',
   'row-copy-zones': 'These zones have the source, but no zone publishes the copy: {list}.',
   'row-network-stays': 'it belongs to a network that stays',
   'row-reservations-stay': "the network's import reservations stay too",

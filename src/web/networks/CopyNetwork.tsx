@@ -1,6 +1,6 @@
 // A network's Copy button, and the form that asks for targets and a site. The preview is an import's.
 import { type ReactNode, useCallback, useRef, useState } from 'react'
-import { call } from '../api/call'
+import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
 import { grantsAt } from '../api/rights'
 import { hasPermission, useHasPermission, useSession } from '../api/session'
@@ -9,12 +9,16 @@ import { Field } from '../parts/Form'
 import { FormButtons, textOf, useSubmit } from '../ui/Form'
 import { FormPopover } from '../ui/FormPopover'
 import { t } from '../ui/i18n'
+import { Loading } from '../ui/Loading'
 import { navigate } from '../ui/route'
+import { CopyTarget, OptionalCopyTarget } from './CopyTarget'
 import type { Network } from './tree/tree'
-import { useBranch, useTreePart } from './tree/tree-query'
+import { useTreePart } from './tree/tree-query'
 
 /** The form offers this many other networks of the same site. The command line takes more. */
 const COMPANIONS_MAX = 5
+/** The most that the node copies at once. */
+const SOURCES_MAX = 32
 
 export const mayCopyIn = (session: Session | undefined, vrf: string): boolean =>
   hasPermission(session, 'update') ||
@@ -41,7 +45,11 @@ export function CopyNetwork({ network }: { readonly network: Network }): ReactNo
       </button>
       {isOpen && (
         <FormPopover anchor={anchor} label={t('copy')} onClose={() => setOpen(false)}>
-          <CopyForm network={network} companions={companions} onClose={() => setOpen(false)} />
+          {companions ? (
+            <CopyForm network={network} companions={companions} onClose={() => setOpen(false)} />
+          ) : (
+            <Loading />
+          )}
         </FormPopover>
       )}
     </>
@@ -49,73 +57,101 @@ export function CopyNetwork({ network }: { readonly network: Network }): ReactNo
 }
 
 type Source = Pick<Network, 'id' | 'cidr' | 'vrf'>
+/** `isProposed` says whether it is copied unless the user decides otherwise. */
+type Companion = Source & { readonly isProposed: boolean }
 type FormProps = {
   readonly network: Source
-  /** Further networks, each of which is copied only if it is given a target. */
-  readonly companions: readonly Source[]
+  readonly companions: readonly Companion[]
   readonly onClose: () => void
 }
 
 export function CopyForm({ network, companions, onClose }: FormProps): ReactNode {
-  const sources = [network, ...companions]
+  const offered = companions.slice(0, SOURCES_MAX - 1)
+  const sources = [network, ...offered]
   const asksForSite = useHasPermission('update')
-  const parent = useBranch(network.id)?.parent?.network.cidr
+  const tree = useTreePart({ ids: sources.map(({ id }) => id).join() })
+  const parentOf = (id: string) => tree?.byId.get(id)?.parent?.network.cidr
   const { refusal, isBusy, submit } = useSubmit(async data => {
-    const pairs = sources.flatMap(({ id, cidr: from }) => {
-      const to = textOf(data, id).trim()
-      if (to !== '') return { from, to }
-      return id === network.id ? { from, parent } : []
-    })
+    const pairs = sources
+      .filter(({ id }) => data.has(id))
+      .map(({ id, cidr: from }) => {
+        const to = textOf(data, id).trim()
+        return to === '' ? { from, parent: parentOf(id) } : { from, to }
+      })
     const site = textOf(data, 'site').trim() || undefined
     const body = { pairs, site, vrf: network.vrf }
-    const planned = await call({ method: 'POST', path: '/api/v1/networks/copy', body })
+    const planned = await call({ method: 'POST', path: '/api/v1/networks/copy', body }).catch(
+      error => {
+        throw explained(error, pairs)
+      },
+    )
     queryClient.setQueryData(['import', planned.id], planned)
     void queryClient.invalidateQueries({ queryKey: ['imports'] })
     navigate(`import/${planned.id}`)
   })
-  const ownHint = parent === undefined ? undefined : t('nextFreeIn', { cidr: parent })
+  if (!tree) return <Loading />
   return (
     <form className="new-network" onSubmit={submit}>
-      <div className="pairs">
-        {sources.map(({ id, cidr }) => (
-          <Field
-            key={id}
-            name={id}
-            label={t('copyTo', { cidr })}
-            className="wide"
-            autoFocus={id === network.id}
-            required={id === network.id && parent === undefined}
-            placeholder={id === network.id ? ownHint : t('notCopied')}
-          />
-        ))}
-        {asksForSite && (
-          <Field
-            name="site"
-            label={t('newSite')}
-            className="wide"
-            placeholder={t('noSiteNoVlans')}
-          />
-        )}
-      </div>
-      {refusal && <p className="wrong-word">{refusal.message}</p>}
+      <CopyTarget name={network.id} cidr={network.cidr} parent={parentOf(network.id)} autoFocus />
+      {offered.map(({ id, cidr, isProposed }) => (
+        <OptionalCopyTarget
+          key={id}
+          name={id}
+          cidr={cidr}
+          parent={parentOf(id)}
+          isProposed={isProposed}
+        />
+      ))}
+      {asksForSite && <Field name="site" label={t('newSite')} placeholder={t('noSiteNoVlans')} />}
+      {refusal && (
+        <p className="wrong-word" role="alert">
+          {refusal.message}
+        </p>
+      )}
       <FormButtons action={t('showEffects')} isBusy={isBusy} onCancel={onClose} />
     </form>
   )
 }
 
+type Pair = { readonly from: string; readonly parent?: string | undefined }
+
+/** The node's message about a full parent names a field of the request, which the user has never seen. */
+function explained(error: unknown, pairs: readonly Pair[]): unknown {
+  if (!(error instanceof Refusal)) return error
+  const pair = pairs.find((_, index) => error.field === `pairs[${index}].parent`)
+  if (pair?.parent === undefined) return error
+  return new Refusal(
+    error.status,
+    t('copyParentFull', { parent: pair.parent, cidr: pair.from }),
+    error.field,
+  )
+}
+
 /** The other outermost networks of its site, such as the one for IPv6. None if it is only a part of its site. */
-function useCompanions(
-  { id, vrf, labels: { site } }: Network,
-  isEnabled: boolean,
-): readonly Network[] {
-  const branches = [...(useTreePart({ site_roots_of: id, vrf }, isEnabled)?.byId.values() ?? [])]
+function useCompanions(source: Network, isEnabled: boolean): readonly Companion[] | undefined {
+  const { id, vrf } = source
+  const { site } = source.labels
+  const tree = useTreePart({ site_roots_of: id, vrf }, isEnabled)
+  if (!tree) return undefined
+  const branches = [...tree.byId.values()]
   const outermost = branches.filter(branch => {
     if (site === undefined || branch.network.vrf !== vrf) return false
     for (let around = branch.parent; around; around = around.parent)
       if (around.network.labels.site === site) return false
     return branch.network.labels.site === site
   })
-  const others = outermost.filter(({ network }) => network.id !== id)
-  const isOutermost = others.length < outermost.length
-  return isOutermost ? others.slice(0, COMPANIONS_MAX).map(({ network }) => network) : []
+  const others = outermost.map(({ network }) => network).filter(other => other.id !== id)
+  if (others.length === outermost.length) return []
+  const partner = partnerOf(source, others)
+  return others
+    .map(other => ({ ...other, isProposed: other === partner }))
+    .sort((a, b) => Number(b.isProposed) - Number(a.isProposed))
+    .slice(0, COMPANIONS_MAX)
+}
+
+/** The site's only network of the other address family, or else the one on the same VLAN. */
+function partnerOf({ version, vlan }: Network, others: readonly Network[]): Network | undefined {
+  const candidates = others.filter(other => other.version !== version)
+  if (candidates.length === 1) return candidates[0]
+  return candidates.find(other => vlan !== null && other.vlan === vlan)
 }

@@ -9,6 +9,7 @@ export function CopySite({ site, onClose }: SiteFormProps): ReactNode {
   const vrfs = [...new Set(site.networks.map(({ vrf }) => vrf))]
   const [vrf, setVrf] = useState(vrfs[0] ?? '')
   const [first, ...others] = site.networks.filter(each => each.depth === 0 && each.vrf === vrf)
+  const companions = others.map(other => ({ ...other, isProposed: true }))
   return (
     <>
       {vrfs.length > 1 && (
@@ -19,7 +20,7 @@ export function CopySite({ site, onClose }: SiteFormProps): ReactNode {
           options={vrfs.map(name => [name, name])}
         />
       )}
-      {first && <CopyForm key={vrf} network={first} companions={others} onClose={onClose} />}
+      {first && <CopyForm key={vrf} network={first} companions={companions} onClose={onClose} />}
     </>
   )
 }

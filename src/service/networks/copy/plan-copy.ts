@@ -16,6 +16,7 @@ import {
   type Uploader,
 } from '../../imports/store-plan.js'
 import { Refused } from '../../refusals.js'
+import { noteLeftOut } from './left-out.js'
 import { missingServerNotes } from './missing-servers.js'
 import { CopyNotes } from './notes.js'
 import { cidrOf, requireEmptyTarget } from './places.js'
@@ -33,6 +34,7 @@ export async function planCopy(
 ): Promise<StoredPlan> {
   const { access } = uploader
   const notes = new CopyNotes()
+  noteLeftOut(access.view.reads, terms, notes)
   const copy = await new SourceReader(access, terms, notes).read(signal)
   await noteFollowers(access, terms, notes, signal)
   const missingServers = await missingServerNotes(access, terms, copy)

@@ -3,7 +3,7 @@
 import { type Static, Type } from '@sinclair/typebox'
 import { type Network, parseCidr, type Vrf } from '../../../../ledger/index.js'
 import { isFailure } from '../../../../lib/index.js'
-import type { Reads } from '../../../../service/index.js'
+import { type Reads, siteRootsOf } from '../../../../service/index.js'
 import { invalidValueError } from '../../../answer/api-error.js'
 import { requireId } from '../../../request/ids.js'
 import { ERROR_CLAUSE } from '../../../request/validation.js'
@@ -155,12 +155,4 @@ function* neighboursOf(reads: Reads, vrfs: readonly Vrf[], network: Network): Ge
     current = parent
   }
   yield* [previous, next].filter(other => other !== undefined)
-}
-
-function siteRootsOf(reads: Reads, network: Network): readonly Network[] {
-  const site = reads.plan.labelOf(network.id, 'site')
-  if (site === null) return []
-  const ofSite = reads.plan.networksLabelled(reads.plan.wantedLabel('site', site))
-  const ids = new Set(ofSite.map(({ id }) => id))
-  return ofSite.filter(other => !ancestorsOf(reads, other).some(({ id }) => ids.has(id)))
 }
