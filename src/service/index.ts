@@ -274,6 +274,7 @@ export {
   type SearchTerms,
   type SearchWord,
   searchTerms,
+  typedPrefix,
 } from './search/search-terms.js'
 export { Service } from './service.js'
 export {

@@ -1442,6 +1442,16 @@ export type FollowingZones = {
   readonly obstacle: 'not-permitted' | 'other-networks' | 'taken' | 'limit' | null
 }
 
+export type FoundPrefix = {
+  readonly cidr: string
+  readonly first_used: string | null
+}
+
+export type FoundSite = {
+  readonly slug: string
+  readonly name: string
+}
+
 export type FoundVlan = {
   readonly id: string
   readonly pool: string
@@ -3630,13 +3640,25 @@ export type Scope = {
 }
 
 export type SearchResult = {
-  readonly kind: 'address' | 'range' | 'vlan' | 'network' | 'zone' | 'record' | 'former'
+  readonly kind:
+    | 'address'
+    | 'range'
+    | 'vlan'
+    | 'network'
+    | 'zone'
+    | 'record'
+    | 'former'
+    | 'site'
+    | 'prefix'
   readonly network_id: string | null
   readonly cidr: string | null
   readonly vrf: string | null
   readonly description: string | null
   readonly location: string | null
   readonly free?: number | undefined
+  readonly for_hosts?: boolean | undefined
+  readonly site?: FoundSite | undefined
+  readonly prefix?: FoundPrefix | undefined
   readonly ip?: string | undefined
   readonly taken?: TakenAddress | null | undefined
   readonly reservation?: Reservation | undefined

@@ -70,6 +70,12 @@ export function onlyWord({ words, vlanId }: SearchTerms): SearchWord | null {
   return words.length === 1 && vlanId === null ? (words[0] ?? null) : null
 }
 
+/** The prefix that the whole search names, without its host bits; null for anything else, such as a single address. */
+export function typedPrefix(pasted: string): Cidr | null {
+  const cidr = readMasked(foldCase(pasted).replace(SPACE_BEFORE_MASK, '/').trim())?.cidr
+  return cidr && cidr.prefixLength < addressBits(cidr.family) ? cidr : null
+}
+
 /** The terms as the search index takes them. It reads a bare address as a beginning, and a CIDR exactly. */
 export function indexTerms({ words, vlanId }: SearchTerms) {
   const texts = words.map(word =>
@@ -107,15 +113,20 @@ function addressWord(text: string): Reading | null {
 
 /** 10.0.0.0/24 is a network; 10.0.0.5/24 and 10.0.0.5/32 are an address. */
 function maskedWord(text: string): Reading | null {
+  const masked = readMasked(text)
+  if (masked === null) return null
+  const { address, cidr } = masked
+  if (cidr.first !== address.value || cidr.prefixLength === addressBits(address.family))
+    return wordOf(address, true)
+  return { type: 'cidr', text: formatCidr(cidr), cidr }
+}
+
+function readMasked(text: string): { address: Address; cidr: Cidr } | null {
   const [, host = '', mask = ''] = WITH_MASK.exec(text) ?? []
   const address = readAddress(host)
   if (address === null) return null
-  const { family, value } = address
-  const cidr = parseCidr(`${formatAddress(family, value)}/${prefixLengthOf(mask)}`)
-  if (isFailure(cidr)) return null
-  if (cidr.first !== value || cidr.prefixLength === addressBits(family))
-    return wordOf(address, true)
-  return { type: 'cidr', text: formatCidr(cidr), cidr }
+  const cidr = parseCidr(`${formatAddress(address.family, address.value)}/${prefixLengthOf(mask)}`)
+  return isFailure(cidr) ? null : { address, cidr }
 }
 
 /** 255.255.255.0 gives 24. Anything but a dotted mask is returned as it is. */

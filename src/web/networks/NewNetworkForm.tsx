@@ -1,5 +1,6 @@
 import { TextInput } from '@mantine/core'
 import { type ReactNode, useRef, useState } from 'react'
+import type { Api } from '../api/types'
 import { changedValues } from '../parts/customValues'
 import { FieldErrorContext, fieldErrorOf } from '../parts/field-error'
 import { FormButtons, textOf, useSubmit } from '../ui/Form'
@@ -14,20 +15,24 @@ import { networkAround } from './network-choices'
 import { aroundQuery, readTree, useNetworkAround } from './tree/tree-query'
 import { adoptsAddresses, useDryRun } from './useDryRun'
 
-type Props = { readonly onDone: () => void; readonly onCancel?: () => void }
+type Props = {
+  readonly initial?: { readonly cidr: string; readonly vrf: string }
+  readonly onDone: (created: Api.Network) => void
+  readonly onCancel?: () => void
+}
 
 /** An error is shown at the CIDR input, unless it concerns another field. */
-export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
+export function NewNetworkForm({ initial, onDone, onCancel }: Props): ReactNode {
   const vrfs = useManagedVrfs()
   const dryRun = useDryRun()
   const [scope] = useCreationScopes()
-  const [typedCidr, setTypedCidr] = useState('')
-  const [chosenVrf, setChosenVrf] = useState<string>()
+  const [typedCidr, setTypedCidr] = useState(initial?.cidr ?? '')
+  const [chosenVrf, setChosenVrf] = useState(initial?.vrf)
   const parent = useNetworkAround(chosenVrf ?? vrfs[0]?.name, parseBlock(typedCidr.trim()))
   const form = useRef<HTMLFormElement>(null)
   const { refusal, isBusy, submit } = useSubmit(async data => {
     const cidr = textOf(data, 'cidr')
-    const vrf = textOf(data, 'vrf') || (scope?.vrf ?? 'default')
+    const vrf = textOf(data, 'vrf') || (initial?.vrf ?? scope?.vrf ?? 'default')
     const { texts, vlans } = await readForm(data, () => readSiteAround(vrf, cidr))
     const body = {
       cidr,
@@ -37,8 +42,7 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
     }
     const effects = await dryRun.confirms(creationOf(body), adoptsAddresses)
     if (!effects) return
-    await createNetwork(body, effects)
-    onDone()
+    onDone(await createNetwork(body, effects))
   })
   const fieldError = fieldErrorOf(refusal, form.current)
   return (
@@ -46,6 +50,7 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
       <TextInput
         label={t('network')}
         name="cidr"
+        defaultValue={initial?.cidr}
         onChange={event => setTypedCidr(event.currentTarget.value)}
         placeholder={scope?.cidr ?? '10.0.0.0/8'}
         error={!fieldError && refusal?.message}
@@ -62,7 +67,11 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
       {vrfs.length > 1 && (
         <label>
           {t('vrf')}
-          <select name="vrf" onChange={event => setChosenVrf(event.currentTarget.value)}>
+          <select
+            name="vrf"
+            defaultValue={initial?.vrf}
+            onChange={event => setChosenVrf(event.currentTarget.value)}
+          >
             {vrfs.map(({ name }) => (
               <option key={name}>{name}</option>
             ))}

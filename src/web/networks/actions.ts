@@ -30,7 +30,7 @@ export const creationOf = (body: NewNetwork): Request<'POST', '/api/v1/networks'
 })
 
 /** @param effects of the same request's dry run @throws Refusal */
-export async function createNetwork(body: NewNetwork, effects: Api.DryRun): Promise<void> {
+export async function createNetwork(body: NewNetwork, effects: Api.DryRun): Promise<Api.Network> {
   const created = await call(creationOf(body))
   const { id, cidr, description: name } = created
   const text = name ? t('namedNetworkCreated', { cidr, name }) : t('networkCreated', { cidr })
@@ -38,6 +38,7 @@ export async function createNetwork(body: NewNetwork, effects: Api.DryRun): Prom
   const isEmpty = !adoptsAddresses(effects) && !created.gateway_name
   const undo = () => call({ method: 'DELETE', path: '/api/v1/networks/{id}', params: { id } })
   await report(text, isEmpty ? undo : undefined)
+  return created
 }
 
 /** @param previous the patch that undoes `changes` */

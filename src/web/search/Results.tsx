@@ -36,9 +36,14 @@ export function Results({ results, activeIndex, onActivate, onChoose }: Props): 
             onClick={() => onChoose(result)}
           >
             {result.state ? <Swatch state={result.state} /> : <i className="strip-mark" />}
-            <span className="mono">{result.address}</span>
-            <b className="cut">{result.name}</b>
-            <span className="quiet cut grow">{result.details}</span>
+            <span className="found-texts">
+              {result.address && <span className="mono">{result.address}</span>}
+              {result.name && <b>{result.name}</b>}
+              {result.site && <span className="found-site cut">{result.site}</span>}
+              {result.details && <span className="quiet cut">{result.details}</span>}
+            </span>
+            {/* An option cannot contain a real button, so the whole row acts as one. */}
+            {result.creates && <span className="found-action">{t('create')}</span>}
             {result.free !== undefined && (
               <span className="num quiet">{t('nFree', { n: result.free })}</span>
             )}

@@ -1,15 +1,24 @@
 // The global search box, available on every page and usable by keyboard alone.
 import { useQuery } from '@tanstack/react-query'
-import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useRef, useState } from 'react'
 import { indexing } from '../api/call'
 import { queryClient } from '../api/client'
+import { NewNetworkForm } from '../networks/NewNetworkForm'
 import { useDebounced } from '../parts/useDebounced'
+import { FormPopover } from '../ui/FormPopover'
 import { Icon } from '../ui/Icon'
 import { t } from '../ui/i18n'
 import { isField } from '../ui/keys'
 import { navigate } from '../ui/route'
 import { useScreen } from '../ui/screen'
-import { type Found, nothingFound, type Result, SHOWN_MAX, searchQuery } from './find'
+import {
+  type Found,
+  type NewPrefix,
+  nothingFound,
+  type Result,
+  SHOWN_MAX,
+  searchQuery,
+} from './find'
 import { Results } from './Results'
 
 const DEBOUNCE_MS = 60
@@ -18,6 +27,9 @@ const DEBOUNCE_MS = 60
 export function Search(): ReactNode {
   const dialog = useRef<HTMLDialogElement>(null)
   const input = useRef<HTMLInputElement>(null)
+  const button = useRef<HTMLButtonElement>(null)
+  const anchor = useCallback(() => button.current, [])
+  const [newPrefix, setNewPrefix] = useState<NewPrefix>()
   const isPhone = useScreen('phone')
   const [text, setText] = useState('')
   const [activeIndex, setActiveIndex] = useState(0)
@@ -57,8 +69,10 @@ export function Search(): ReactNode {
   const choose = (result: Result | undefined): void => {
     if (!result) return
     close()
-    navigate(result.to)
+    setNewPrefix(result.creates)
+    if (!result.creates) navigate(result.to)
   }
+  const closeForm = (): void => setNewPrefix(undefined)
   /** Opens a result for the current text, waiting for the response if necessary. */
   const openActiveResult = async (): Promise<void> => {
     const areResultsCurrent = debouncedText === text.trim() && results.length > 0
@@ -77,11 +91,25 @@ export function Search(): ReactNode {
   }
   return (
     <>
-      <button type="button" className="search-button" onClick={open}>
+      <button ref={button} type="button" className="search-button" onClick={open}>
         <Icon name="search" />
         <span className="cut">{t(isPhone ? 'search' : 'searchPlaceholder')}</span>
         {!isPhone && <kbd>Ctrl K</kbd>}
       </button>
+      {newPrefix && (
+        <FormPopover anchor={anchor} label={t('newNetwork')} onClose={closeForm}>
+          <NewNetworkForm
+            key={`${newPrefix.vrf} ${newPrefix.cidr}`}
+            initial={newPrefix}
+            onCancel={closeForm}
+            onDone={({ id }) => {
+              closeForm()
+              setText('')
+              navigate(`networks/${id}`)
+            }}
+          />
+        </FormPopover>
+      )}
       <dialog ref={dialog} className="search" aria-label={t('search')}>
         <label>
           <Icon name="search" size={18} />

@@ -1,18 +1,24 @@
-// Builds the search results: addresses, ranges, VLANs, networks, DNS data, and shortcuts to allocate the next free address.
+// Builds the search results: sites, addresses, ranges, VLANs, networks, free prefixes, DNS data, and shortcuts to allocate the next free address.
 
 import type { AddressState } from '../addresses/taken'
 import { call, callPage, Refusal, type Total } from '../api/call'
 import { may } from '../api/rights'
 import { knownSession } from '../api/session'
 import type { Api } from '../api/types'
+import { readTree } from '../networks/tree/tree-query'
+import { sitePath } from '../sites/sites'
 import { formatTimeOrDay, t } from '../ui/i18n'
 
 type SearchHit = Api.SearchResult
+
+export type NewPrefix = { readonly cidr: string; readonly vrf: string }
 
 export type Result = {
   readonly key: string
   /** The heading to list it under. `allocateNextIn` has the shortcuts that allocate a network's next free address. */
   readonly group:
+    | 'sites'
+    | 'foundPrefix'
     | 'addresses'
     | 'holders'
     | 'foundRanges'
@@ -27,6 +33,9 @@ export type Result = {
   readonly address: string
   readonly name: string
   readonly details: string
+  readonly site?: string | undefined
+  /** The network that choosing the result offers to create, instead of opening `to`. */
+  readonly creates?: NewPrefix | undefined
   readonly state?: AddressState | undefined
   readonly free?: number | undefined
 }
@@ -39,6 +48,8 @@ export type Found = Total & {
 export const nothingFound: Found = { results: [], shown: 0, total: 0, isTotalMinimum: false }
 
 const PLAN_KINDS = 'address,range,vlan,network'
+const NAME_KINDS = `${PLAN_KINDS},zone,record,former`
+const ALL_KINDS = `${NAME_KINDS},site,prefix`
 const FIRST_LIMIT = 16
 const PAGE_LIMIT = 100
 /** Even "show all" ends here, as nobody reads more. */
@@ -47,6 +58,8 @@ const SHORTCUTS_MAX = 3
 /** Limits the first network results, so the shortcuts below them stay visible. */
 const NETWORKS_MAX = 8
 const HOLDERS_MAX = 8
+/** So many ids fit in a URL. */
+const HOLDER_NETWORKS_MAX = 200
 
 export function searchQuery(text: string, showsAll = false) {
   return {
@@ -63,7 +76,7 @@ export function searchQuery(text: string, showsAll = false) {
         page = await callPage(page.next, { signal })
         hits.push(...page.rows)
       }
-      const holders = held.holders.map(holderResult)
+      const holders = await holderResults(held.holders, signal)
       const found = resultsOf(hits, showsAll ? SHOWN_MAX : NETWORKS_MAX)
       // The search finds an address by its holder too, but does not name the holder.
       const others = found.filter(one => one.name || !holders.some(({ to }) => to === one.to))
@@ -81,10 +94,11 @@ export function searchQuery(text: string, showsAll = false) {
 function firstPage(query: { q: string; limit: number }, signal: AbortSignal) {
   const ask = (kinds: string) =>
     callPage({ path: '/api/v1/search', query: { ...query, kinds } }, { signal })
-  return ask(`${PLAN_KINDS},zone,record,former`).catch((error: unknown) => {
-    if (error instanceof Refusal && error.status === 400) return ask(PLAN_KINDS)
+  const askInstead = (kinds: string) => (error: unknown) => {
+    if (error instanceof Refusal && error.status === 400) return ask(kinds)
     throw error
-  })
+  }
+  return ask(ALL_KINDS).catch(askInstead(NAME_KINDS)).catch(askInstead(PLAN_KINDS))
 }
 
 /** A text that cannot be a name is refused, as is the request by a node of an earlier version. */
@@ -96,6 +110,23 @@ async function holdersStarting(prefix: string, limit: number, signal: AbortSigna
     if (error instanceof Refusal && error.status < 500) return { holders: [], next: null }
     throw error
   })
+}
+
+const networkOfHolder = ({ kind, id, network_id }: Api.Holder): string | null =>
+  kind === 'network' ? id : (network_id ?? null)
+
+/** The list of holders names no sites, so these are read from the holders' networks. */
+async function holderResults(
+  holders: readonly Api.Holder[],
+  signal: AbortSignal,
+): Promise<Result[]> {
+  const ids = [...new Set(holders.flatMap(held => networkOfHolder(held) ?? []))]
+  const query = { ids: ids.slice(0, HOLDER_NETWORKS_MAX).join() }
+  const tree = ids.length > 0 ? await readTree(query, { signal }) : undefined
+  return holders.map(held => ({
+    ...holderResult(held),
+    site: tree?.byId.get(networkOfHolder(held) ?? '')?.network.labelNames.site ?? undefined,
+  }))
 }
 
 function holderResult(held: Api.Holder): Result {
@@ -120,14 +151,16 @@ function resultsOf(found: readonly SearchHit[], networksMax: number): readonly R
   const ofKind = (wanted: string) => found.filter(({ kind }) => kind === wanted)
   const networks = ofKind('network')
   return [
+    ...ofKind('site').map(siteResult),
     ...ofKind('address').map(addressResult),
     ...ofKind('range').map(rangeResult),
     ...ofKind('vlan').map(vlanResult),
     ...networks.slice(0, networksMax).map(network => networkResult(network, 'networks')),
+    ...ofKind('prefix').map(prefixResult),
     ...networks
       .filter(
-        ({ free = 0, vrf, cidr }) =>
-          free > 0 && vrf && cidr && may(knownSession(), 'allocate', { vrf, cidr }),
+        ({ free = 0, for_hosts = true, vrf, cidr }) =>
+          for_hosts && free > 0 && vrf && cidr && may(knownSession(), 'allocate', { vrf, cidr }),
       )
       .slice(0, SHORTCUTS_MAX)
       .map(network => networkResult(network, 'allocateNextIn')),
@@ -137,13 +170,42 @@ function resultsOf(found: readonly SearchHit[], networksMax: number): readonly R
 }
 
 /** The location and VRF, to distinguish networks with the same name. */
-const locationText = ({ location, vrf }: SearchHit): string =>
-  [location, vrf !== 'default' && vrf].filter(Boolean).join(', ')
+const locationText = ({ location, site, vrf }: SearchHit): string =>
+  [location !== site?.name && location, vrf !== 'default' && vrf].filter(Boolean).join(', ')
 
 const placeText = (found: SearchHit): string =>
   [found.cidr === null ? t('foundOutside') : (found.description ?? found.cidr), locationText(found)]
     .filter(Boolean)
     .join(', ')
+
+function siteResult({ site, description }: SearchHit): Result {
+  return {
+    key: `site ${site?.slug}`,
+    group: 'sites',
+    to: sitePath(site?.slug ?? ''),
+    address: '',
+    name: site?.name ?? '',
+    details: description ?? '',
+  }
+}
+
+function prefixResult(found: SearchHit): Result {
+  const { network_id, cidr: parent, description, prefix } = found
+  const place = { cidr: prefix?.cidr ?? '', vrf: found.vrf ?? '' }
+  const used = prefix?.first_used
+  const freeText = parent === null ? t('prefixFree') : t('prefixFreeIn', { cidr: parent })
+  return {
+    key: `prefix ${place.vrf}`,
+    group: 'foundPrefix',
+    to: network_id === null ? '' : `networks/${network_id}`,
+    address: place.cidr,
+    name: used ? t('prefixInUse', { used }) : freeText,
+    details: [description, locationText(found)].filter(Boolean).join(', '),
+    site: found.site?.name,
+    state: used ? 'used' : 'free',
+    creates: !used && may(knownSession(), 'manage', place) ? place : undefined,
+  }
+}
 
 function addressResult(found: SearchHit): Result {
   const { network_id, vrf, ip = '', taken } = found
@@ -157,6 +219,7 @@ function addressResult(found: SearchHit): Result {
     address: ip,
     name: taken?.hostname ?? taken?.description ?? Reflect.get(stateName, taken?.state ?? '') ?? '',
     details: placeText(found),
+    site: found.site?.name,
     state: taken?.state ?? 'free',
   }
 }
@@ -170,10 +233,11 @@ function rangeResult(found: SearchHit): Result {
     address: `${range?.first}–${range?.last}`,
     name: range?.name ?? range?.description ?? '',
     details: placeText(found),
+    site: found.site?.name,
   }
 }
 
-function vlanResult({ vlan, description }: SearchHit): Result {
+function vlanResult({ vlan, description, site }: SearchHit): Result {
   return {
     key: `${vlan?.id}`,
     group: 'vlansTab',
@@ -181,6 +245,7 @@ function vlanResult({ vlan, description }: SearchHit): Result {
     address: `VLAN ${vlan?.number}`,
     name: vlan?.name ?? description ?? '',
     details: vlan?.pool ?? '',
+    site: site?.name,
   }
 }
 
@@ -196,7 +261,7 @@ function dnsResult({ zone = '', record }: SearchHit): Result {
   }
 }
 
-function formerResult({ network_id, vrf, former }: SearchHit): Result {
+function formerResult({ network_id, vrf, former, site }: SearchHit): Result {
   const { ip = '', hostname, mac_address, since, until, allocation_id } = former ?? {}
   const times = [since, until].map(time => (time ? formatTimeOrDay(time) : '…'))
   return {
@@ -208,6 +273,7 @@ function formerResult({ network_id, vrf, former }: SearchHit): Result {
         : `networks/${network_id}?a=${ip}`,
     address: ip,
     name: hostname ?? mac_address ?? '',
+    site: site?.name,
     details: [times.join(' – '), vrf !== 'default' && vrf].filter(Boolean).join(', '),
   }
 }
@@ -221,6 +287,7 @@ function networkResult(found: SearchHit, group: 'networks' | 'allocateNextIn'): 
     address: cidr ?? '',
     name: description ?? '',
     details: locationText(found),
+    site: found.site?.name,
     state: group === 'allocateNextIn' ? 'free' : undefined,
     free: group === 'networks' ? free : undefined,
   }

@@ -149,7 +149,7 @@ function isNearlyFull(reads: Reads, network: Network): boolean {
   return (100 * Number(used)) / Number(size) >= NEARLY_FULL_PERCENT && isLeaf(reads, network)
 }
 
-function isForHosts({ view: { reads }, access }: Call, network: Network): boolean {
+export function isForHosts({ view: { reads }, access }: Call, network: Network): boolean {
   if (labelOf(network.tags, 'status', reads) === 'container') return false
   if (access.rights?.allows('allocate', placeOfNetwork(network)) === false) return false
   if (isLeaf(reads, network) || reads.plan.rangesOf(network.id).length > 0) return true

@@ -23,7 +23,13 @@ import {
 import type { Call } from '../../../call.js'
 import { withSignal } from '../../../call-signal.js'
 import { requestedTags } from '../../../lists/tag-filter.js'
-import { networkFields, occupantFields, type Result, writeResult } from './search-results.js'
+import {
+  networkFields,
+  occupantFields,
+  type Result,
+  siteField,
+  writeResult,
+} from './search-results.js'
 
 /** Pages reach this far into the default VRF's matches, and into those of the other VRFs. */
 const ROWS_MAX = 1000
@@ -104,7 +110,13 @@ async function exactMatches(call: Call, address: Address): Promise<Map<number, R
     const occupant = use.occupant === null ? { taken: null } : occupantFields(use.occupant)
     const ip = formatAddress(address.family, address.value)
     found.set(vrf.id, () =>
-      writeResult({ kind: 'address', ...networkFields(use.network, vrf), ip, ...occupant }),
+      writeResult({
+        kind: 'address',
+        ...networkFields(use.network, vrf),
+        ...siteField(reads, use.network, tagsOf(use.occupant)),
+        ip,
+        ...occupant,
+      }),
     )
   })
   return found
@@ -144,7 +156,14 @@ function presentOccupant(reads: Reads, occupant: Occupant): string {
   const network = networkId === null ? null : reads.network(networkId)
   const own = occupantFields(occupant)
   const fields = networkFields(network, reads.vrf(vrfId))
-  return writeResult({ kind: 'address', ...fields, ip: own.taken.ip, ...own })
+  const site = siteField(reads, network, tagsOf(occupant))
+  return writeResult({ kind: 'address', ...fields, ...site, ip: own.taken.ip, ...own })
+}
+
+function tagsOf(occupant: Occupant | null): readonly string[] {
+  if (occupant === null || occupant.kind === 'gateway') return []
+  if (occupant.kind === 'reservation') return occupant.reservation.details?.tags ?? []
+  return occupant.allocation.tags
 }
 
 function covers(occupant: Occupant, { family, value }: Address): boolean {

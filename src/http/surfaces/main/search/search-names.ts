@@ -22,7 +22,7 @@ import type { Call } from '../../../call.js'
 import { withSignal } from '../../../call-signal.js'
 import { DnsRecord } from '../dns/zone-views.js'
 import { HostPeriod, hostOf } from '../history/host-history.js'
-import { networkFields, type Result, writeResult } from './search-results.js'
+import { networkFields, type Result, siteField, writeResult } from './search-results.js'
 
 /** Beyond this many records, only a whole name is found. */
 const RECORDS_READ_MAX = 20_000
@@ -101,7 +101,8 @@ function formerResults(reads: Reads, period: Period): Result[] {
     macsOf(now).join() === macsOfImage(period.image).join()
   )
     return []
-  const fields = networkFields(use?.network ?? null, vrf)
+  const network = use?.network ?? null
+  const fields = { ...networkFields(network, vrf), ...siteField(reads, network) }
   return [
     () => writeResult({ kind: 'former', ...fields, former: HostPeriod.toObject(period, reads) }),
   ]

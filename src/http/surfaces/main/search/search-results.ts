@@ -1,16 +1,19 @@
 // The rows that /api/v1/search answers with.
 import { Type } from '@sinclair/typebox'
 import { formatCidr, type Network, type Vrf } from '../../../../ledger/index.js'
-import type { Occupant } from '../../../../service/index.js'
+import { tagValue } from '../../../../lib/index.js'
+import type { Occupant, Reads } from '../../../../service/index.js'
 import { jsonWriter } from '../../../answer/json-writer.js'
 import { largeCount, withExactSchemas } from '../../../answer/large-counts.js'
 import { idSchema, noExtraFields, stringOrNull } from '../../../answer/schema-parts.js'
+import { entryNamed } from '../../../commands/catalogue-entries.js'
 import { formatId } from '../../../request/ids.js'
 import { Range } from '../addresses/range-view.js'
 import { Reservation } from '../addresses/reservation-view.js'
 import { presentTaken, TakenAddress } from '../addresses/taken-address.js'
 import { DnsRecord } from '../dns/zone-views.js'
 import { HostPeriod } from '../history/host-history.js'
+import { siteOf } from '../sites/sites.js'
 
 export const resultKinds = [
   'address',
@@ -20,6 +23,8 @@ export const resultKinds = [
   'zone',
   'record',
   'former',
+  'site',
+  'prefix',
 ] as const
 
 const textOrNull = (description: string) =>
@@ -30,17 +35,41 @@ const FoundVlan = Type.Object(
   { title: 'FoundVlan', ...noExtraFields },
 )
 
+const FoundSite = Type.Object(
+  { slug: Type.String(), name: Type.String() },
+  {
+    title: 'FoundSite',
+    description: 'The site that was found, or the one that the result has or inherits.',
+    ...noExtraFields,
+  },
+)
+
+const FoundPrefix = Type.Object(
+  {
+    cidr: Type.String({ description: 'The prefix in the query, without host bits.' }),
+    first_used: textOrNull('A network or address in it that is in use; null if it is free.'),
+  },
+  { title: 'FoundPrefix', ...noExtraFields },
+)
+
 export const SearchResult = Type.Object(
   withExactSchemas({
     kind: Type.String({ enum: [...resultKinds] }),
     network_id: textOrNull(
-      'null for a VLAN, zone or record, and for a reservation or former address outside every network.',
+      'null for a VLAN, zone, record or site, and for a reservation, prefix or former address outside every network.',
     ),
     cidr: textOrNull("The network's CIDR; null outside every network."),
-    vrf: textOrNull('Name of its address space; null for a VLAN, zone or record.'),
-    description: textOrNull("The network's description, or the VLAN's."),
+    vrf: textOrNull('Name of its address space; null for a VLAN, zone, record or site.'),
+    description: textOrNull("The network's description, or the VLAN's or site's."),
     location: textOrNull("The network's location."),
     free: Type.Optional(largeCount('Free addresses; networks only.')),
+    for_hosts: Type.Optional(
+      Type.Boolean({
+        description: 'For networks: false for a container, and if you may not allocate in it.',
+      }),
+    ),
+    site: Type.Optional(FoundSite),
+    prefix: Type.Optional(FoundPrefix),
     ip: Type.Optional(Type.String({ description: 'For addresses only, used or free.' })),
     taken: Type.Optional(
       Type.Union([TakenAddress, Type.Null()], { description: 'What uses it; null if free.' }),
@@ -63,6 +92,14 @@ export function occupantFields(occupant: Occupant) {
   const taken = presentTaken(occupant)
   if (occupant.kind !== 'reservation') return { taken }
   return { taken, reservation: Reservation.toObject(occupant.reservation) }
+}
+
+/** @param tags the result's own, whose site takes precedence over the network's */
+export function siteField(reads: Reads, network: Network | null, tags: readonly string[] = []) {
+  const value = tagValue(tags, 'site') ?? (network && reads.plan.labelOf(network.id, 'site'))
+  if (value === null) return {}
+  const { slug, name } = siteOf(entryNamed(`site=${value}`, { reads }), reads)
+  return { site: { slug, name } }
 }
 
 export function networkFields(network: Network | null, vrf: Vrf | null) {

@@ -1,4 +1,4 @@
-// GET /api/v1/search: finds addresses, ranges, VLANs, networks and DNS data by address, part of a name, MAC or CIDR.
+// GET /api/v1/search: finds addresses, ranges, VLANs, networks, sites and DNS data by address, part of a name, MAC or CIDR.
 
 import { Type } from '@sinclair/typebox'
 import type { Network, Range as RangeRow, Vrf } from '../../../../ledger/index.js'
@@ -25,21 +25,27 @@ import { formatNumberId, requireId } from '../../../request/ids.js'
 import { ERROR_CLAUSE } from '../../../request/validation.js'
 import { type Answer, defineRoute, type Route } from '../../../route.js'
 import { Range } from '../addresses/range-view.js'
+import { isForHosts } from '../networks/network-tree-search.js'
 import { findAddresses } from './search-addresses.js'
 import { findFormer, findRecords, findZones, type SomeResults } from './search-names.js'
+import { findPrefix } from './search-prefix.js'
 import {
   networkFields,
   type Result,
   resultKinds,
   SearchResult,
+  siteField,
   writeResult,
 } from './search-results.js'
+import { findSites } from './search-sites.js'
 import { networkMatcher, searchText } from './search-text.js'
 
 const LIMIT_MAX = 100
 const LIMIT_DEFAULT = 20
 /** The others are found only on request: programs expect a VRF in each result, and these kinds. */
 const KINDS_DEFAULT = 'address,range,network'
+/** Further sites come last, so that a word which many sites share does not crowd out the networks. */
+const LEADING_SITES_MAX = 3
 const NOTHING: SearchIndexResult<Result> = { rows: [], total: 0, totalIsExact: true }
 const NONE: SomeResults = { rows: [], isCut: false }
 
@@ -50,7 +56,7 @@ const search = defineRoute({
   tag: 'Search',
   summary: 'Find addresses, ranges and networks',
   description:
-    'Every word must match, in any order, part of an address, name, MAC, description, custom field, CIDR, VRF or tag. Addresses and MACs may be pasted in any notation; `vlan 10` finds what is in that VLAN. A full DNS name finds its addresses. The kind `former` is an address that the whole name or MAC once had. An exact address match comes first, even if free; then other addresses, including those that start with the text; then the other kinds. If there are too many, addresses get half the limit. The header `X-Total-Count` counts all results, `X-Total-Is-Minimum: true` says that there may be more, and `Link` leads to the next page.',
+    'Every word must match, in any order, part of an address, name, MAC, description, custom field, CIDR, VRF or tag. Addresses and MACs may be pasted in any notation; `vlan 10` finds what is in that VLAN. A full DNS name finds its addresses. The kind `former` is an address that the whole name or MAC once had. The kind `prefix` says whether a CIDR that is not a network is free, and names the network around it. An exact address match comes first, even if free; then other addresses, including those that start with the text; then the other kinds. If there are too many, addresses get half the limit. The header `X-Total-Count` counts all results, `X-Total-Is-Minimum: true` says that there may be more, and `Link` leads to the next page.',
   permission: 'read',
   scoped: true,
   reads: true,
@@ -99,6 +105,8 @@ const search = defineRoute({
     const zones = wants('zone') ? findZones(call, terms) : []
     const records = wants('record') ? await findRecords(call, terms) : NONE
     const former = wants('former') ? await findFormer(call, q) : NONE
+    const sites = wants('site') ? await findSites(call, terms) : []
+    const prefixes = wants('prefix') ? await findPrefix(call, q) : []
     const isNetwork = onlyWord(terms)?.type === 'cidr' && networks.length > 0
     // One more than the page holds shows whether another page follows.
     const count = addressesSent + limit + 1
@@ -107,7 +115,17 @@ const search = defineRoute({
         ? await findAddresses(call, { q, networkId, count })
         : NOTHING
     const page = { addressesSent, othersSent, limit }
-    const others = [...ranges, ...vlans, ...networks, ...zones, ...records.rows, ...former.rows]
+    const others = [
+      ...sites.slice(0, LEADING_SITES_MAX),
+      ...ranges,
+      ...vlans,
+      ...networks,
+      ...prefixes,
+      ...zones,
+      ...records.rows,
+      ...former.rows,
+      ...sites.slice(LEADING_SITES_MAX),
+    ]
     const isCut = !addresses.totalIsExact || records.isCut || former.isCut
     return answerPage(call, { addresses, others, isCut }, page)
   },
@@ -157,7 +175,9 @@ async function findNetworks(
         return writeResult({
           kind: 'network',
           ...networkFields(network, vrf),
+          ...siteField(reads, network),
           ...addExactTexts({ free }),
+          for_hosts: isForHosts(call, network),
         })
       })
     },
@@ -179,6 +199,7 @@ async function findRanges(
       writeResult({
         kind: 'range',
         ...networkFields(network, vrf),
+        ...siteField(reads, network, range.tags),
         range: Range.toObject(range, reads),
       }),
     )
@@ -211,7 +232,15 @@ async function findVlans(call: Call, { words, vlanId }: SearchTerms): Promise<Re
     if (claim === null) return
     const { id, name, description } = claim
     const vlan = { id: formatNumberId(id), pool: pool.name, number: vlanId, name }
-    found.push(() => writeResult({ kind: 'vlan', ...networkFields(null, null), description, vlan }))
+    const site = () =>
+      siteField(
+        reads,
+        null,
+        [claim, pool].flatMap(({ details }) => details?.tags ?? []),
+      )
+    found.push(() =>
+      writeResult({ kind: 'vlan', ...networkFields(null, null), ...site(), description, vlan }),
+    )
   })
   return found
 }

@@ -135,7 +135,7 @@ function visibleEntries(
 }
 
 /** An entry that is only a spelling of a defined site gives that site. */
-function siteOf(entry: CatalogueEntry, reads: Reads): NamedSite {
+export function siteOf(entry: CatalogueEntry, reads: Reads): NamedSite {
   const label = reads.plan.wantedLabel('site', valueOfEntry(entry))
   const { tag, description } = entryNamed(`site=${label.value}`, { reads })
   const { slug, name } = namesOfTag(tag, { reads })
