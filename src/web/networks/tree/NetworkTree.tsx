@@ -18,20 +18,14 @@ import { useFocusSoon } from '../../parts/useFocusSoon'
 import { t } from '../../ui/i18n'
 import { useQueryParam } from '../../ui/route'
 import { useScreen } from '../../ui/screen'
-import {
-  addressWidths,
-  type Column,
-  columns,
-  rememberColumns,
-  rememberedColumns,
-  templateOf,
-} from '../columns'
+import { addressWidths, columns, ROOMY_COLUMNS_MAX, templateOf } from '../columns'
 import { NoMatches } from '../NoMatches'
 import { initialFolding, withRow } from './folding'
 import { TreeBar } from './TreeBar'
 import { TreeBreadcrumbs } from './TreeBreadcrumbs'
 import { ExpandToggle, TreeRow } from './TreeRow'
 import { collapsibleIds, type Row } from './tree'
+import { useColumns } from './useColumns'
 import type { OpenTree } from './useOpenTree'
 import { useTreeRows } from './useTreeRows'
 
@@ -49,9 +43,6 @@ export function NetworkTree({ tree }: { readonly tree: OpenTree }): ReactNode {
   // Whether free ranges are shown as rows.
   const [withFree, setWithFree] = useState(true)
   const isNarrow = useScreen('narrow')
-  const [chosenColumns, setChosenColumns] = useState<readonly Column[]>(
-    isCompact ? [] : rememberedColumns,
-  )
   const [currentIndex, setCurrentIndex] = useState(0)
   // The key of the free-range row whose form for creating a network is open.
   const [creatingKey, setCreatingKey] = useState<string>()
@@ -68,10 +59,6 @@ export function NetworkTree({ tree }: { readonly tree: OpenTree }): ReactNode {
     overscan: 8,
   })
   const toggle = (key: string): void => setFolding(withRow(folding, key, collapsed.has(key)))
-  const chooseColumns = (next: readonly Column[]): void => {
-    rememberColumns(next)
-    setChosenColumns(next)
-  }
   const focusSoon = useFocusSoon()
   const moveTo = (to: number): void => {
     const rowIndex = Math.min(rows.length - 1, Math.max(0, to))
@@ -123,13 +110,15 @@ export function NetworkTree({ tree }: { readonly tree: OpenTree }): ReactNode {
     else return
     event.preventDefault()
   }
-  const shownColumns = isNarrow ? chosenColumns.filter(name => name === 'free') : chosenColumns
+  const columnChoice = useColumns(tree, source)
+  const shownColumns = columnChoice.shown
   const scopes = useMarkedScopes(rows, virtualizer.range)
   const widths = useMemo(
     () => addressWidths(source, new Set(scopes?.map(({ network_id: id }) => id))),
     [source, scopes],
   )
   const gridTemplate = isPhone ? '1fr auto' : templateOf(shownColumns, isCompact, widths)
+  const hasShortBars = isCompact || shownColumns.length > ROOMY_COLUMNS_MAX
   const hasCollapsed = (folding.isAllOpen ? folding.closed : collapsed).size > 0
   const toggleAll = (): void =>
     setFolding(
@@ -146,8 +135,7 @@ export function NetworkTree({ tree }: { readonly tree: OpenTree }): ReactNode {
         onEnter={() => void openFirst(filter)}
         withFree={withFree}
         onWithFree={setWithFree}
-        columns={chosenColumns}
-        onColumns={isNarrow || isCompact ? undefined : chooseColumns}
+        columns={isNarrow || isCompact ? undefined : columnChoice}
       />
       <NetworkMatches filter={deferredFilter} within={tree.within} found={found} />
       {!isPhone && (
@@ -161,7 +149,7 @@ export function NetworkTree({ tree }: { readonly tree: OpenTree }): ReactNode {
             {t('network')}
           </span>
           <span>{t('name')}</span>
-          <span>{t(isCompact ? 'usage' : 'usageFirstToLast')}</span>
+          <span>{t(hasShortBars ? 'usage' : 'usageFirstToLast')}</span>
           {shownColumns.map(name => (
             <span key={name} className={columns[name].isNumber ? 'right' : ''}>
               {t(columns[name].title)}

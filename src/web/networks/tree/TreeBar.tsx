@@ -5,8 +5,9 @@ import { Icon } from '../../ui/Icon'
 import { t } from '../../ui/i18n'
 import { useScreen } from '../../ui/screen'
 import { useCreationScopes } from '../choices'
-import { allColumns, type Column, columns as columnSpecs } from '../columns'
+import { allColumns, columns as columnSpecs } from '../columns'
 import { NewNetworkButton } from '../NewNetworkButton'
+import type { ColumnChoice } from './useColumns'
 
 type Props = {
   readonly filter: string
@@ -18,14 +19,13 @@ type Props = {
   /** Whether the tree shows the free ranges between networks. */
   readonly withFree: boolean
   readonly onWithFree: (withFree: boolean) => void
-  readonly columns: readonly Column[]
   /** undefined if there is little room; the column menu and the download button are then hidden. */
-  readonly onColumns: ((columns: readonly Column[]) => void) | undefined
+  readonly columns: ColumnChoice | undefined
 }
 
 /** The tree's toolbar: filter and display options. */
 export function TreeBar(props: Props): ReactNode {
-  const { filter, found, onFilter, onEnter, withFree, onWithFree, columns, onColumns } = props
+  const { filter, found, onFilter, onEnter, withFree, onWithFree, columns } = props
   const isPhone = useScreen('phone')
   const mayCreate = useCreationScopes().length > 0
   return (
@@ -56,7 +56,7 @@ export function TreeBar(props: Props): ReactNode {
         checked={withFree}
         onChange={event => onWithFree(event.currentTarget.checked)}
       />
-      {onColumns && (
+      {columns && (
         <Menu position="bottom-end" shadow="var(--shade)" transitionProps={{ duration: 0 }}>
           <Menu.Target>
             <Button variant="default" leftSection={<Icon name="columns" size={14} />}>
@@ -64,17 +64,25 @@ export function TreeBar(props: Props): ReactNode {
             </Button>
           </Menu.Target>
           <Menu.Dropdown>
+            <Menu.CheckboxItem
+              checked={columns.isAutomatic}
+              checkIcon="✓"
+              onChange={() => columns.choose(columns.isAutomatic ? columns.shown : undefined)}
+            >
+              {t('columnsAutomatic')}
+            </Menu.CheckboxItem>
+            <Menu.Divider />
             {allColumns.map(name => {
-              const isShown = columns.includes(name)
+              const isShown = columns.shown.includes(name)
               const columnsAfterToggle = allColumns.filter(
-                column => (column === name) !== columns.includes(column),
+                column => (column === name) !== columns.shown.includes(column),
               )
               return (
                 <Menu.CheckboxItem
                   key={name}
                   checked={isShown}
                   checkIcon="✓"
-                  onChange={() => onColumns(columnsAfterToggle)}
+                  onChange={() => columns.choose(columnsAfterToggle)}
                 >
                   {t(columnSpecs[name].title)}
                 </Menu.CheckboxItem>
@@ -83,7 +91,7 @@ export function TreeBar(props: Props): ReactNode {
           </Menu.Dropdown>
         </Menu>
       )}
-      {onColumns && !isPhone && (
+      {columns && !isPhone && (
         <Button
           component="a"
           variant="default"

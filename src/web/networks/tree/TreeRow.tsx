@@ -63,6 +63,7 @@ export const TreeRow = memo(
     before.height === after.height &&
     before.index === after.index &&
     before.template === after.template &&
+    before.columns.join() === after.columns.join() &&
     before.isCurrent === after.isCurrent &&
     before.isCreating === after.isCreating &&
     before.onToggle === after.onToggle,

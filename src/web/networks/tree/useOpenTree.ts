@@ -1,6 +1,6 @@
 // Assembles the visible tree from its top levels and the children of each expanded network.
 import { keepPreviousData, useQueries, useQuery } from '@tanstack/react-query'
-import { useMemo } from 'react'
+import { useMemo, useState } from 'react'
 import { queryClient } from '../../api/client'
 import { useData } from '../../parts/useData'
 import { type Folding, topQuery, useFolding } from './folding'
@@ -40,13 +40,16 @@ export function useOpenTree(within?: string): OpenTree | undefined {
   const answers = useQueries({
     queries: (walk?.expandedIds ?? []).map(id => treeOptions(childrenQuery(id))),
   })
+  // The tree first appears with all its expanded rows, so that its columns do not change as they arrive.
+  const [hasLoaded, setHasLoaded] = useState(false)
+  if (!hasLoaded && walk && answers.every(({ isPending }) => !isPending)) setHasLoaded(true)
   const version = answers.map(({ dataUpdatedAt }) => dataUpdatedAt).join()
   // biome-ignore lint/correctness/useExhaustiveDependencies: `walk` follows from `top`, `folding` and the answers
   return useMemo(() => {
-    if (!walk || (!within && !outside)) return undefined
+    if (!walk || !hasLoaded || (!within && !outside)) return undefined
     const forest = buildNetworkTree(walk.networks, within ? [] : outside)
     return { within, forest, collapsed: walk.collapsed, folding, setFolding }
-  }, [top, folding, version, outside, within])
+  }, [top, folding, version, outside, within, hasLoaded])
 }
 
 function rootsOf({ roots, byId, query: { within } }: TreePart): readonly TreeNode[] {
