@@ -5,6 +5,7 @@ import { MoveSeveralButton } from '../addresses/MoveButton'
 import { Icon } from '../ui/Icon'
 import { t } from '../ui/i18n'
 import { BulkEditForm } from './BulkEditForm'
+import { STEPS_MAX } from './batches'
 import { currentJob } from './current-job'
 import { JobPanel } from './JobPanel'
 import { ReleaseQuestion } from './ReleaseQuestion'
@@ -32,6 +33,8 @@ export function BulkActionBar({ kind, matches }: Props): ReactNode {
   const { leftOut } = selection
   const offersMatches = matches && leftOut === undefined && matches.count > n
   const releasable = kind === 'address' ? ids.filter(id => !isReservation(id)) : []
+  // Hosts are moved either all or not at all.
+  const fitsOneTransaction = releasable.length <= STEPS_MAX
   const isFormOpen = isEditing || isAsking
   const closeForm = (): void => {
     setEditing(false)
@@ -57,7 +60,9 @@ export function BulkActionBar({ kind, matches }: Props): ReactNode {
           <SelectAllMatches key={matches.key} kind={kind} matches={matches} />
         )}
         {!isFormOpen && <Button onClick={() => setEditing(true)}>{t('edit')}</Button>}
-        {!isFormOpen && <MoveSeveralButton ids={releasable} onDone={clearSelection} />}
+        {!isFormOpen && fitsOneTransaction && (
+          <MoveSeveralButton ids={releasable} onDone={clearSelection} />
+        )}
         {releasable.length > 0 && !isFormOpen && (
           <Button variant="default" onClick={() => setAsking(true)}>
             {t('releaseN', { n: releasable.length })}

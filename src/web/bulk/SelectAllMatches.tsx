@@ -38,7 +38,7 @@ export function SelectAllMatches({ kind, matches }: Props): ReactNode {
   })
   return (
     <>
-      <Button variant="subtle" aria-busy={isPending} onClick={() => isPending || mutate()}>
+      <Button variant="default" aria-busy={isPending} onClick={() => isPending || mutate()}>
         {t('bulkSelectAll', { n: matches.count })}
         {isPending && ' …'}
       </Button>

@@ -70,7 +70,7 @@ export async function sendInBatches(
       else if (row && isOutdated(outcome)) {
         const untouched = tally.untouched.filter(each => each !== row)
         tally = { ...tally, skipped: [...tally.skipped, row], untouched }
-      } else return { ...tally, refusal: row ? naming(row, outcome) : outcome }
+      } else return { ...tally, refusal: reworded(outcome, row) }
     } else {
       const changed = batch.map((row, index) => ({ ...row, revision: outcome[index] ?? 0 }))
       tally = { ...tally, changed: [...tally.changed, ...changed], untouched: rest }
@@ -86,7 +86,8 @@ const isTooLarge = ({ code, status }: Refusal): boolean =>
 const isOutdated = ({ code, status }: Refusal): boolean =>
   status === 412 || status === 404 || code === 'allocation-ended'
 
-/** The number of a step means nothing to the user, so the refusal names the row instead. */
-function naming({ name }: RowChange, { status, message, field }: Refusal): Refusal {
-  return new Refusal(status, `${name}: ${message}`, field?.split('.').at(-1))
+/** Steps mean nothing to the user, so the refusal names the row and the plain field instead. */
+function reworded({ status, message }: Refusal, row: RowChange | undefined): Refusal {
+  const plain = message.replace(/steps\[\d+\]\.\w+\./g, '')
+  return new Refusal(status, row ? `${row.name}: ${plain}` : plain, undefined)
 }
