@@ -40,7 +40,7 @@ t.test('bulk editing', { skip: noBrowser }, async t => {
     await selectAllAddresses(page, HOSTS)
     await says(page, `${HOSTS} addresses`)
     await previewOwner(page, 'bob')
-    await says(page, 'Owner: ann → bob')
+    t.match(await bar(page).getByRole('listitem').first().textContent(), 'Owner: ann → bob')
     t.equal(await ownedBy('bob'), 0)
     t.same(await accessibilityViolations(page), [])
     await world.patch('api/v1/allocations/alloc-7', { description: 'edited' })
