@@ -5,7 +5,6 @@ import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useId, useState } from 'react'
 import { call } from '../api/call'
 import { withoutEmpty } from '../api/request'
-import { useHasPermission } from '../api/session'
 import { useVrfs } from '../networks/choices'
 import { parseBlock } from '../networks/cidr'
 import { nameWithSite } from '../networks/network-choices'
@@ -16,6 +15,7 @@ import { t } from '../ui/i18n'
 import { navigate } from '../ui/route'
 import { type Entry, kinds } from './entry'
 import type { AuditQuery } from './useChanges'
+import { useUserHas } from './useUserHas'
 
 /** Maps the page's URL parameters to API parameters. */
 const apiParams = {
@@ -56,7 +56,7 @@ type Props = {
 }
 
 export function Filters({ query, entries }: Props): ReactNode {
-  const seesAll = useHasPermission('update')
+  const seesAll = useUserHas('update')
   const people = usePeople(entries)
   const vrfs = useVrfs().map(({ name }) => name)
   const listId = useId()
@@ -149,7 +149,7 @@ export function Filters({ query, entries }: Props): ReactNode {
 
 /** Admins can choose any user. Others can choose only users who appear in the loaded entries. */
 function usePeople(entries: readonly Entry[]): (readonly [id: string, name: string])[] {
-  const isAdmin = useHasPermission('admin')
+  const isAdmin = useUserHas('admin')
   const { data } = useQuery({
     queryKey: ['users'],
     queryFn: ({ signal }) => call({ method: 'GET', path: '/api/users' }, { signal }),

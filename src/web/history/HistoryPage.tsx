@@ -4,7 +4,6 @@ import { Button } from '@mantine/core'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
-import { RequireSignIn } from '../parts/RequireSignIn'
 import { ShowMore } from '../parts/ShowMore'
 import { useIsInView } from '../parts/useIsInView'
 import { exactTime, formatRelativeTime, t } from '../ui/i18n'
@@ -21,14 +20,6 @@ import { useChanges } from './useChanges'
 import { type LookUp, useNames } from './useNames'
 
 export function HistoryPage(): ReactNode {
-  return (
-    <RequireSignIn title={t('history')}>
-      <AuditLog />
-    </RequireSignIn>
-  )
-}
-
-function AuditLog(): ReactNode {
   const { query } = useLocation()
   const topMarker = useRef<HTMLDivElement>(null)
   const endMarker = useRef<HTMLDivElement>(null)

@@ -5,10 +5,10 @@ import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-qu
 import { useEffect, useState } from 'react'
 import { call, Refusal } from '../api/call'
 import type { Query } from '../api/request'
-import { useHasPermission } from '../api/session'
 import type { Api } from '../api/types'
 import { type EntryGroup, groupEntries, revisionsOf } from './entry'
 import { hasOlder, newestOptions } from './newest'
+import { useUserHas } from './useUserHas'
 
 export type AuditQuery = Query<'GET', '/api/v1/changes'>
 export type AuditSource = {
@@ -60,7 +60,7 @@ async function readOlder(
 /** @param isReading whether the user is reading, in which case new entries are withheld */
 export function useChanges(filter: AuditQuery, isReading: boolean): Changes {
   // Only managers and admins may read the whole log, with sign-ins, settings and where requests came from.
-  const path = useHasPermission('update') ? '/api/audit-logs' : '/api/v1/changes'
+  const path = useUserHas('update') ? '/api/audit-logs' : '/api/v1/changes'
   const source: AuditSource = { path, filter }
   const older = useInfiniteQuery({
     queryKey: ['audit', path, filter],
