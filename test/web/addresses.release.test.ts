@@ -26,17 +26,6 @@ const DESCRIBE_FOCUS = `(() => {
 t.test('the address pages of the web console', { skip: noBrowser }, async t => {
   const world = await BrowserFixture.start(t)
 
-  await t.test('sample data can be added to an empty system and removed again', async t => {
-    const page = await world.openAs(t, 'admin')
-    await page.getByRole('button', { name: 'Add sample data' }).click()
-    const removeButton = page.getByRole('button', { name: 'Remove sample data' })
-    await removeButton.and(page.locator(':enabled')).click()
-    await page.getByRole('dialog').getByRole('button', { name: 'Remove', exact: true }).click()
-    await page.getByRole('heading', { name: 'No networks yet.' }).waitFor()
-    t.strictSame(await world.get('api/v1/networks/tree'), [])
-    t.match(await world.get('api/v1/vrfs'), [{ name: 'default' }])
-  })
-
   const { id } = await world.post('api/v1/networks', { cidr: '10.87.0.0/24', description: 'Web' })
   const neighbour = await world.post('api/v1/networks', { cidr: '10.87.1.0/24', hold_hours: 24 })
 

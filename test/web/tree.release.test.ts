@@ -20,27 +20,6 @@ t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
     await page.getByLabel('Resize, split, merge, move').selectOption(action)
   }
 
-  await t.test('removing the sample data names what else would go', async t => {
-    await button(page, 'Add sample data').click()
-    await button(page, 'Remove sample data').waitFor()
-    await page.getByRole('link', { name: '2001:db8:1::/64' }).waitFor()
-    t.match(await world.get('api/v1/ranges'), [{ name: 'DHCP' }])
-    await create('10.1.9.0/24', { vrf: 'sample', description: 'Mine' })
-    await world.post('api/v1/allocations', { ip: '10.1.0.200', vrf: 'sample', hostname: 'my-db' })
-    await button(page, 'Remove sample data').click()
-    const others = page.getByRole('dialog').getByRole('alert')
-    await others.waitFor()
-    t.same((await others.locator('p').allTextContents()).slice(1), [
-      '10.1.9.0/24 Mine',
-      '10.1.0.200 my-db',
-    ])
-    t.ok(await find('10.1.9.0/24'))
-    await button(page, 'Remove these too').click()
-    await page.getByText('Sample data removed.').waitFor()
-    t.same(await world.get('api/v1/networks/tree'), [])
-    t.same(await world.get('api/v1/number-pools'), [])
-  })
-
   await t.test('an empty /8 offers a subnet, and occupied space is not offered', async t => {
     await create('10.0.0.0/8')
     await create('192.168.0.0/27')

@@ -1,107 +1,178 @@
-// Finds all that would go with the sample data, and tells the user's own things from the sample's.
+// Finds what is left of the sample data, and the user's own data that depends on it.
 import { call } from '../../api/call'
 import { queryClient } from '../../api/client'
 import type { Api } from '../../api/types'
 import { readWholeList } from '../../parts/useData'
-import { TAG, VRF } from './SampleData'
+import { applyInBatches, type Step } from './sample'
 import {
-  applyInBatches,
+  BLOCKS,
+  FORMER_VRF,
   LINK_POOL,
   MARK,
   RANGE_NAME,
+  RECORDS,
   RESERVATION_REASON,
-  type Step,
-  sampleNetworks,
+  sampleOf,
+  TAG,
   VLAN_POOL,
-} from './sample'
+  VRF,
+  ZONE,
+} from './sample-plan'
+
+/** Something of the user's that would be lost with the sample. `to` is the page that shows it. */
+export type Obstacle = { readonly name: string; readonly to: string }
 
 export type Removal = {
-  /** What is no sample data, by address and name. */
-  readonly others: string[]
-  /** What empties the networks. */
-  readonly steps: Step[]
-  /** What is deleted then, in this order. */
+  readonly obstacles: Obstacle[]
+  /** The requests that remove the sample, in this order. */
   readonly deletions: (() => Promise<unknown>)[]
 }
 
 const readAllocations = (networkId: string): Promise<Api.Allocation[]> =>
   readWholeList({ path: '/api/v1/allocations', query: { network_id: networkId } })
 
-const named = (...words: readonly (string | null | undefined)[]): string =>
-  words.filter(Boolean).join(' ')
+const obstacle = (to: string, ...words: readonly (string | null | undefined)[]): Obstacle => ({
+  name: words.filter(Boolean).join(' '),
+  to,
+})
 
+const fullNameOf = (name: string): string => (name === '@' ? ZONE.name : `${name}.${ZONE.name}`)
+
+/** The networks go last, because the console offers the removal for as long as one of them exists. */
 export async function planRemoval(): Promise<Removal> {
-  const removal: Removal = { others: [], steps: [], deletions: [] }
-  await addPools(removal)
+  const removal: Removal = { obstacles: [], deletions: [] }
+  const tagged = await readWholeList({ path: '/api/v1/networks/tree', query: { q: TAG } })
+  const networks = tagged.filter(sampleOf)
+  const ids = new Set(networks.map(({ id }) => id))
+  await addZone(removal)
+  await addVlanPool(removal, ids)
+  await addLinkPool(removal)
   const reservations = await readWholeList({ path: '/api/v1/reservations' })
-  const networks = await readWholeList({ path: '/api/v1/networks/tree', query: { vrf: VRF } })
   for (const network of networks.toReversed()) await addNetwork(removal, network, reservations)
-  // Addresses outside every network stay, and so their VRF.
-  const outside = await readWholeList({ path: '/api/v1/networks/outside', query: { vrf: VRF } })
-  const vrf = (await readWholeList({ path: '/api/v1/vrfs' })).find(({ name }) => name === VRF)
-  if (vrf && outside.length === 0)
-    removal.deletions.push(() =>
-      call({ method: 'DELETE', path: '/api/v1/vrfs/{id}', params: { id: vrf.id } }),
-    )
+  await addFormerVrf(removal, ids)
   return removal
 }
 
-async function addPools({ others, deletions }: Removal): Promise<void> {
-  const pools = await readWholeList({ path: '/api/v1/number-pools', query: { kind: 'vlan' } })
-  if (pools.some(({ name, description }) => name === VLAN_POOL && description === MARK)) {
-    const params = { name: VLAN_POOL }
-    const vlans = await readWholeList({ path: '/api/v1/number-pools/{name}/allocations', params })
-    for (const vlan of vlans) {
-      // One that a network outside the sample names has become the user's.
-      const isNamed = vlan.networks?.some(({ vrf }) => vrf !== VRF)
-      if (vlan.description !== MARK || isNamed) others.push(named('VLAN', vlan.value, vlan.name))
-    }
-    deletions.push(() => call({ method: 'DELETE', path: '/api/v1/number-pools/{name}', params }))
+async function addZone({ obstacles, deletions }: Removal): Promise<void> {
+  const zones = await readWholeList({ path: '/api/v1/zones', query: { q: ZONE.name } })
+  const zone = zones.find(({ name, contact }) => name === ZONE.name && contact === ZONE.contact)
+  if (!zone) return
+  const params = { name: zone.name }
+  const to = `dns/zones/${zone.name}`
+  for (const { id, name, type, data } of await readWholeList({
+    path: '/api/v1/zones/{name}/records',
+    params,
+  })) {
+    const isSample = RECORDS.some(
+      each => fullNameOf(each.name) === name && each.type === type && each.data === data,
+    )
+    if (!isSample) obstacles.push(obstacle(to, name, type, data))
+    deletions.push(() =>
+      call({
+        method: 'DELETE',
+        path: '/api/v1/zones/{name}/records/{id}',
+        params: { ...params, id },
+      }),
+    )
   }
-  const [links] = await readWholeList({
-    path: '/api/v1/networks',
-    query: { vrf: 'default', cidr: LINK_POOL.cidr },
-  })
+  for (const key of await readWholeList({ path: '/api/v1/zones/{name}/keys', params }))
+    obstacles.push(obstacle(to, `${zone.name}:`, 'TSIG', key.name))
+  for (const cidr of zone.networks.filter(each => !BLOCKS.some(block => block === each)))
+    obstacles.push(obstacle(to, `${zone.name}:`, cidr))
+  deletions.push(() => call({ method: 'DELETE', path: '/api/v1/zones/{name}', params }))
+}
+
+async function addVlanPool(
+  { obstacles, deletions }: Removal,
+  sampleIds: ReadonlySet<string>,
+): Promise<void> {
+  const pools = await readWholeList({ path: '/api/v1/number-pools', query: { kind: 'vlan' } })
+  if (!pools.some(({ name, description }) => name === VLAN_POOL && description === MARK)) return
+  const params = { name: VLAN_POOL }
+  for (const vlan of await readWholeList({
+    path: '/api/v1/number-pools/{name}/allocations',
+    params,
+  })) {
+    if (vlan.description !== MARK)
+      obstacles.push(obstacle(`pools/number/${VLAN_POOL}`, 'VLAN', vlan.value, vlan.name))
+    for (const { id, cidr } of vlan.networks ?? [])
+      if (!sampleIds.has(id))
+        obstacles.push(obstacle(`networks/${id}`, cidr, `(VLAN ${vlan.value})`))
+  }
+  deletions.push(() => call({ method: 'DELETE', path: '/api/v1/number-pools/{name}', params }))
+}
+
+async function addLinkPool({ obstacles, deletions }: Removal): Promise<void> {
+  const query = { vrf: VRF, cidr: LINK_POOL.cidr }
+  const [links] = await readWholeList({ path: '/api/v1/networks', query })
   if (links?.description !== MARK) return
-  for (const block of await readAllocations(links.id))
-    if (block.description !== MARK)
-      others.push(named(block.allocated_cidr ?? block.ip, block.description))
-  deletions.push(() =>
-    call({ method: 'DELETE', path: '/api/v1/ip-pools/{name}', params: { name: LINK_POOL.name } }),
-  )
+  for (const { ip, allocated_cidr: cidr, hostname, description } of await readAllocations(links.id))
+    if (description !== MARK)
+      obstacles.push(obstacle(`networks/${links.id}?a=${ip}`, cidr ?? ip, hostname ?? description))
+  const params = { name: LINK_POOL.name }
+  deletions.push(() => call({ method: 'DELETE', path: '/api/v1/ip-pools/{name}', params }))
 }
 
 async function addNetwork(
-  { others, steps, deletions }: Removal,
-  { id, cidr, description, tags, ranges = [] }: Api.NetworkInTree,
+  { obstacles, deletions }: Removal,
+  network: Api.NetworkInTree,
   reservations: readonly Api.Reservation[],
 ): Promise<void> {
-  const sample = sampleNetworks.find(({ fields }) => fields.cidr === cidr && tags.includes(TAG))
-  if (!sample) others.push(named(cidr, description))
+  const { id, cidr, ranges = [] } = network
+  const sample = sampleOf(network)
+  const params = { id }
+  const to = `networks/${id}`
+  if (network.dhcp) {
+    const scope = await call({ method: 'GET', path: '/api/v1/networks/{id}/dhcp', params })
+    // A scope that somebody has enabled may be serving real clients.
+    if (scope.enabled || !sample?.scopeDnsServer) obstacles.push(obstacle(to, 'DHCP', cidr))
+    deletions.push(() => call({ method: 'DELETE', path: '/api/v1/networks/{id}/dhcp', params }))
+  }
+  const steps: Step[] = []
   for (const host of await readAllocations(id)) {
     if (!sample?.hosts?.some(({ ip, hostname }) => ip === host.ip && hostname === host.hostname))
-      others.push(named(host.ip, host.hostname))
+      obstacles.push(obstacle(`${to}?a=${host.ip}`, host.ip, host.hostname))
     steps.push({ release: { id: host.id } })
   }
+  for (const range of ranges) {
+    if (range.name !== RANGE_NAME || range.first !== sample?.range?.first)
+      obstacles.push(obstacle(to, `${range.first} – ${range.last}`, range.name))
+    steps.push({ delete_range: { id: range.id } })
+  }
+  deletions.push(() => applyInBatches(steps))
   for (const reservation of reservations.filter(({ network_id }) => network_id === id)) {
     const { ip, reason } = reservation
     if (reason !== RESERVATION_REASON || !sample?.reserved?.includes(ip))
-      others.push(named(reservation.cidr ?? ip, reason))
+      obstacles.push(obstacle(`${to}?a=${ip}`, reservation.cidr ?? ip, reason))
     deletions.push(() =>
       call({ method: 'DELETE', path: '/api/v1/reservations/{id}', params: { id: reservation.id } }),
     )
   }
-  for (const range of ranges) {
-    if (range.name !== RANGE_NAME || range.first !== sample?.range?.first)
-      others.push(named(`${range.first} – ${range.last}`, range.name))
-    steps.push({ delete_range: { id: range.id } })
-  }
-  deletions.push(() => call({ method: 'DELETE', path: '/api/v1/networks/{id}', params: { id } }))
+  // This ends its holds and leaves nested networks. It is refused if an address was added since the plan was made.
+  deletions.push(() => call({ method: 'DELETE', path: '/api/v1/networks/{id}', params }))
 }
 
-/** Removes only what the plan lists: a network to which something was added since is refused. */
-export async function removeSample({ steps, deletions }: Removal): Promise<void> {
-  await applyInBatches(steps)
-  for (const deletion of deletions) await deletion()
-  await queryClient.invalidateQueries()
+/** The VRF stays if the user has networks or addresses of their own in it. */
+async function addFormerVrf({ deletions }: Removal, sampleIds: ReadonlySet<string>): Promise<void> {
+  const vrfs = await readWholeList({ path: '/api/v1/vrfs' })
+  const vrf = vrfs.find(({ name, description }) => name === FORMER_VRF && description === MARK)
+  if (!vrf) return
+  const query = { vrf: FORMER_VRF }
+  const networks = await readWholeList({ path: '/api/v1/networks/tree', query })
+  const outside = await readWholeList({ path: '/api/v1/networks/outside', query })
+  const zones = await readWholeList({ path: '/api/v1/zones', query })
+  const isInUse = outside.length + zones.length > 0 || networks.some(({ id }) => !sampleIds.has(id))
+  if (!isInUse)
+    deletions.push(() =>
+      call({ method: 'DELETE', path: '/api/v1/vrfs/{id}', params: { id: vrf.id } }),
+    )
+}
+
+/** @param removal a plan without obstacles. After a failure, a new plan finds what is left. */
+export async function removeSample({ deletions }: Removal): Promise<void> {
+  try {
+    for (const deletion of deletions) await deletion()
+  } finally {
+    await queryClient.invalidateQueries()
+  }
 }

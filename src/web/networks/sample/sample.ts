@@ -1,131 +1,123 @@
-// Sample data for new users. It has its own VRF and pools.
-
+// Adds the sample data for new users.
 import { call } from '../../api/call'
 import { queryClient } from '../../api/client'
 import type { Body } from '../../api/request'
-import { TAG, VRF } from './SampleData'
+import { withdrawWarnings } from '../../api/warnings'
+import { readWholeList } from '../../parts/useData'
+import {
+  BLOCKS,
+  LINK_POOL,
+  MARK,
+  RANGE_NAME,
+  RECORDS,
+  RESERVATION_REASON,
+  type SampleNetwork,
+  sampleNetworks,
+  TAG,
+  VLAN_POOL,
+  VRF,
+  ZONE,
+} from './sample-plan'
 
 /** Steps per transaction. */
 const STEPS_MAX = 200
-const DAY_HOURS = 24
-
-/** The description of the VRF, the pools and what is taken from them. */
-export const MARK = 'Sample data'
-export const VLAN_POOL = 'sample-vlans'
-/** Pools are in the VRF `default`, so it has addresses that are set aside for tests (RFC 2544). */
-export const LINK_POOL = { name: 'sample-links', cidr: '198.18.0.0/24' }
-export const RESERVATION_REASON = 'New load balancer'
-export const RANGE_NAME = 'DHCP'
-
-/** `x` is the second octet of the site's 10.x.0.0/16. */
-const sites = [
-  { code: 'ham', name: 'Hamburg', x: 1 },
-  { code: 'sha', name: 'Shanghai', x: 2 },
-]
-/** One /24 of each site. `host` is the host name prefix, and `used` the number of addresses to allocate. */
-const subnets = [
-  { name: 'Servers', host: 'web', used: 70 },
-  { name: 'Office', host: 'desk', used: 232 },
-  { name: 'Phones', host: 'phone', used: 24 },
-]
 
 export type Step = Body<'POST', '/api/v1/transactions'>['steps'][number]
-type Host = { readonly ip: string; readonly hostname: string; readonly ttl_hours?: number }
-type SampleNetwork = {
-  readonly fields: Body<'POST', '/api/v1/networks'>
-  readonly vlan?: { readonly value: string; readonly name: string }
-  readonly hosts?: readonly Host[]
-  readonly reserved?: readonly string[]
-  readonly range?: { readonly first: string; readonly last: string }
-}
-
-/** Parents come before their children. */
-export const sampleNetworks: readonly SampleNetwork[] = [
-  container('10.0.0.0/8', 'Example Ltd., all sites'),
-  container('2001:db8::/32', 'Example Ltd., all sites'),
-  ...sites.flatMap(site => [
-    container(`10.${site.x}.0.0/16`, site.name, site.name),
-    ...subnets.map((subnet, thirdOctet) => ipv4Subnet(site, subnet, thirdOctet)),
-    container(`2001:db8:${site.x}::/48`, site.name, site.name),
-    ipv6Subnet(site),
-  ]),
-]
-
-function container(cidr: string, description: string, site?: string): SampleNetwork {
-  return { fields: { cidr, description, site, status: 'container' } }
-}
-
-type Site = (typeof sites)[number]
-
-function ipv4Subnet(
-  { code, name: site, x }: Site,
-  { name, host, used }: (typeof subnets)[number],
-  thirdOctet: number,
-): SampleNetwork {
-  const at = (octet: number): string => `10.${x}.${thirdOctet}.${octet}`
-  const fields = { cidr: `${at(0)}/24`, description: name, gateway: at(1), site, role: name }
-  return {
-    fields: { ...fields, location: code.toUpperCase() },
-    vlan: { value: String(100 * x + 10 * thirdOctet), name: `${name} ${code.toUpperCase()}` },
-    hosts: Array.from({ length: used }, (_, n) => ({
-      // Where there is room, leave every ninth address free, to mimic a network where hosts come and go.
-      ip: at(used > 200 ? n + 10 : n + 10 + Math.floor(n / 8)),
-      hostname: `${host}-${n + 1}.${code}`,
-      // Every 25th host is a lease.
-      ...(n % 25 === 3 && { ttl_hours: DAY_HOURS }),
-    })),
-    reserved: [245, 246, 247].map(at),
-    ...(host === 'phone' && { range: { first: at(100), last: at(199) } }),
-  }
-}
-
-function ipv6Subnet({ code, name: site, x }: Site): SampleNetwork {
-  const prefix = `2001:db8:${x}::`
-  return {
-    fields: { cidr: `${prefix}/64`, description: 'Servers', gateway: `${prefix}1`, site },
-    hosts: [1, 2, 3].map(n => ({ ip: `${prefix}1${n}`, hostname: `web-${n}.${code}` })),
-  }
-}
+/** The ids of the VLANs that have been allocated, by VLAN number. */
+type VlanIds = Map<string, string>
 
 export async function createSample(): Promise<void> {
+  const vlanIds: VlanIds = new Map()
+  const outermost = sampleNetworks.slice(0, BLOCKS.length)
+  try {
+    // The console offers the removal as soon as a sample network exists, so these come before everything else.
+    for (const network of outermost) await createNetwork(network, vlanIds)
+    await createPools()
+    for (const network of sampleNetworks.slice(BLOCKS.length)) await createNetwork(network, vlanIds)
+    await createZone()
+    await makeHistory()
+  } finally {
+    await queryClient.invalidateQueries()
+  }
+}
+
+async function createPools(): Promise<void> {
   const description = MARK
-  await call({ method: 'POST', path: '/api/v1/vrfs', body: { name: VRF, description } })
-  const vlanIds = { kind: 'vlan', range_start: 100, range_end: 299 } as const
+  const vlanRange = { kind: 'vlan', range_start: 100, range_end: 299 } as const
   const link = { allocate_block: { pool: LINK_POOL.name, prefix_length: 31, description } }
   await applyInBatches([
-    { create_number_pool: { name: VLAN_POOL, description, ...vlanIds } },
+    { create_number_pool: { name: VLAN_POOL, description, ...vlanRange } },
     { create_pool: { ...LINK_POOL, description, pool_type: 'ipv4' } },
     link,
     link,
   ])
-  for (const network of sampleNetworks) await createNetwork(network)
-  await queryClient.invalidateQueries()
 }
 
-async function createNetwork(sample: SampleNetwork): Promise<void> {
-  const { fields, vlan, hosts = [], reserved = [], range } = sample
-  const claim =
-    vlan &&
-    (await call({
+async function createNetwork(sample: SampleNetwork, vlanIds: VlanIds): Promise<void> {
+  const { fields, vlan, hosts = [], reserved = [], range, scopeDnsServer } = sample
+  if (vlan && !vlanIds.has(vlan.value)) {
+    const { id } = await call({
       method: 'POST',
       path: '/api/v1/number-pools/{name}/allocate',
       params: { name: VLAN_POOL },
       body: { ...vlan, description: MARK },
-    }))
-  const body = { ...fields, vlan: claim?.id, vrf: VRF, tags: [TAG] }
+    })
+    vlanIds.set(vlan.value, id)
+  }
+  const body = { ...fields, vlan: vlan && vlanIds.get(vlan.value), vrf: VRF, tags: [TAG] }
   const { id: network_id } = await call({ method: 'POST', path: '/api/v1/networks', body })
   await applyInBatches([
     ...hosts.map(host => ({ allocate: { network_id, ...host } })),
     ...reserved.map(ip => ({ reserve: { network_id, ip, reason: RESERVATION_REASON } })),
-    ...(range ? [{ create_range: { network_id, name: RANGE_NAME, ...range } }] : []),
   ])
+  if (!range) return
+  const { id: rangeId } = await call({
+    method: 'POST',
+    path: '/api/v1/ranges',
+    body: { network_id, name: RANGE_NAME, ...range },
+  })
+  if (!scopeDnsServer) return
+  // The request that creates the scope also disables it, so that no node ever serves it.
+  await call({
+    method: 'PUT',
+    path: '/api/v1/networks/{id}/dhcp',
+    params: { id: network_id },
+    body: { enabled: false, ranges: [rangeId], dns_servers: [scopeDnsServer], domain: ZONE.name },
+  })
+}
+
+async function createZone(): Promise<void> {
+  await call({ method: 'POST', path: '/api/v1/zones', body: { ...ZONE, networks: BLOCKS } })
+  const params = { name: ZONE.name }
+  for (const body of RECORDS)
+    await call({ method: 'POST', path: '/api/v1/zones/{name}/records', params, body })
+}
+
+/** Makes a few everyday changes, so that History has edits to compare and a release to undo. */
+async function makeHistory(): Promise<void> {
+  const changes: Record<string, (id: string) => Step> = {
+    'ham-web-5': id => ({ update: { id, description: 'Mail server' } }),
+    'ham-web-7': id => ({ release: { id } }),
+    'sha-web-5': id => ({ update: { id, description: 'Intranet' } }),
+  }
+  const hosts = sampleNetworks.flatMap(network => network.hosts ?? [])
+  for (const [hostname, stepFor] of Object.entries(changes)) {
+    const ip = hosts.find(host => host.hostname === hostname)?.ip
+    const found = await readWholeList({ path: '/api/v1/allocations', query: { ip, vrf: VRF } })
+    await applyInBatches(
+      found.filter(host => host.hostname === hostname).map(({ id }) => stepFor(id)),
+    )
+  }
 }
 
 export async function applyInBatches(steps: readonly Step[]): Promise<void> {
-  for (let index = 0; index < steps.length; index += STEPS_MAX)
-    await call({
+  for (let index = 0; index < steps.length; index += STEPS_MAX) {
+    const { warnings } = await call({
       method: 'POST',
       path: '/api/v1/transactions',
       body: { steps: steps.slice(index, index + STEPS_MAX) },
     })
+    // They concern only the sample's own hosts, such as the other address of a host that is being released.
+    withdrawWarnings(warnings)
+  }
 }
