@@ -101,7 +101,7 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
     const receiver = await new WebhookReceiver().open()
     t.teardown(() => receiver.close())
     const page = await open(t, 'settings/webhooks/new-for-regions')
-    await page.getByLabel('URL').fill(`${receiver.url}/hook`)
+    await page.getByRole('textbox', { name: 'URL' }).fill(`${receiver.url}/hook`)
     await page.getByRole('button', { name: 'Create' }).click()
     receiver.secrets.set(
       '/hook',

@@ -93,7 +93,7 @@ t.test('VLANs, webhooks, history and questions', { skip: noBrowser }, async t =>
     const receiver = await new WebhookReceiver().open()
     t.teardown(() => receiver.close())
     await visit('settings/webhooks/new')
-    await page.getByLabel('URL').fill(`${receiver.url}/hook`)
+    await page.getByRole('textbox', { name: 'URL' }).fill(`${receiver.url}/hook`)
     await page.getByRole('checkbox', { name: 'Networks' }).check()
     await page.getByLabel('Single actions').fill('ip_expired')
     await page.getByRole('combobox', { name: 'VRF' }).selectOption('lab')
