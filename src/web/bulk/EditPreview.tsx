@@ -3,6 +3,7 @@ import { Button } from '@mantine/core'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { statusText } from '../networks/labels'
 import { t } from '../ui/i18n'
+import { Unbroken } from '../ui/Unbroken'
 import { PreviewWarnings } from '../ui/Warnings'
 import { fields } from './fields'
 import type { Plan } from './plan'
@@ -40,7 +41,9 @@ export function EditPreview({ kind, plan, onConfirm, onBack }: Props): ReactNode
           <ul>
             {changes.slice(0, ROWS_SHOWN_MAX).map(({ id, name: rowName, before, after }) => (
               <li key={id}>
-                <span className="mono">{rowName}</span>
+                <span className="mono">
+                  <Unbroken>{rowName}</Unbroken>
+                </span>
                 {columns
                   .filter(([name]) => name in after)
                   .map(([name, label]) => (

@@ -2,6 +2,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { t } from '../ui/i18n'
+import { Unbroken } from '../ui/Unbroken'
 import { currentJob } from './current-job'
 import { groupsOf, headlineOf, type Job, undoOf, watchJob } from './job'
 import { Progress } from './Progress'
@@ -24,7 +25,9 @@ export function JobPanel({ job }: { readonly job: Job }): ReactNode {
           {groupsOf(job).map(({ text, rows }) => (
             <details key={text}>
               <summary>{text}</summary>
-              <p className="mono">{rows.map(({ name }) => name).join(', ')}</p>
+              <p className="mono">
+                <Unbroken>{rows.map(({ name }) => name).join(', ')}</Unbroken>
+              </p>
             </details>
           ))}
         </div>

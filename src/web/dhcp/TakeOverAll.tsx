@@ -9,6 +9,7 @@ import { networkTreeKey } from '../networks/tree/tree-query'
 import { Form } from '../parts/Form'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
+import { Unbroken } from '../ui/Unbroken'
 import { takeOverKey, useTakeOver } from './scope'
 import { TakenWires } from './TakenWires'
 
@@ -37,7 +38,9 @@ export function TakeOverAll(): ReactNode {
           <p ref={focus} tabIndex={-1} className="dhcp-warning">
             {t('dhcpOtherServer')}
           </p>
-          <p className="mono">{networks.map(({ cidr }) => cidr).join(', ')}</p>
+          <p className="mono">
+            <Unbroken>{networks.map(({ cidr }) => cidr).join(', ')}</Unbroken>
+          </p>
           <LeftBehind entries={entries} />
           <TakenWires wires={takeOver.shared_wires} />
         </Form>

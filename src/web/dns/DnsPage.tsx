@@ -14,6 +14,7 @@ import { formatCount, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { Loading } from '../ui/Loading'
 import { navigate, type PageProps } from '../ui/route'
+import { Unbroken } from '../ui/Unbroken'
 import { ServerNote } from './ServerNote'
 import { ZonePage } from './ZonePage'
 import { NewZone } from './ZonePanel'
@@ -86,7 +87,9 @@ const columnsFor = (zones: readonly Zone[]): Column<Zone>[] => [
       isReverse ? (
         <span className="quiet">{t('dnsReverseZone')}</span>
       ) : (
-        <span className="mono">{networks.join(', ')}</span>
+        <span className="mono">
+          <Unbroken>{networks.join(', ')}</Unbroken>
+        </span>
       ),
   },
   ...(zones.some(({ vrf }) => vrf !== 'default')

@@ -8,6 +8,7 @@ import { ShowMore } from '../parts/ShowMore'
 import { exactTime, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { showNotice } from '../ui/Notice'
+import { Unbroken } from '../ui/Unbroken'
 import { Differences } from './Differences'
 import {
   countOf,
@@ -88,7 +89,9 @@ export function ChangePanel({ source, group, lookUp, onClose }: Props): ReactNod
         {first.ip_address && (
           <>
             <dt>{t('cameFrom')}</dt>
-            <dd className="mono">{first.ip_address}</dd>
+            <dd className="mono">
+              <Unbroken>{first.ip_address}</Unbroken>
+            </dd>
           </>
         )}
       </dl>

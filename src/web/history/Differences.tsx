@@ -5,6 +5,7 @@ import { bootKinds } from '../dhcp/settings'
 import { useNetwork } from '../networks/tree/tree-query'
 import { useData } from '../parts/useData'
 import { formatRelativeTime, type TextKey, t } from '../ui/i18n'
+import { Unbroken } from '../ui/Unbroken'
 import { type Difference, differencesOf, type Entry } from './entry'
 import { ruleDifferences } from './rule-differences'
 
@@ -136,7 +137,16 @@ export function Line(props: Difference & { readonly label?: string }): ReactNode
   return (
     <span className="difference">
       <span className="quiet">{label} </span>
-      {before && <del>{format(before)}</del>} {after && <ins>{format(after)}</ins>}
+      {before && (
+        <del>
+          <Unbroken>{format(before)}</Unbroken>
+        </del>
+      )}{' '}
+      {after && (
+        <ins>
+          <Unbroken>{format(after)}</Unbroken>
+        </ins>
+      )}
     </span>
   )
 }

@@ -4,6 +4,7 @@ import { type ReactNode, useRef } from 'react'
 import { useLongList } from '../parts/useLongList'
 import { t } from '../ui/i18n'
 import { useScreen } from '../ui/screen'
+import { Unbroken } from '../ui/Unbroken'
 import {
   type Column,
   changeChoices,
@@ -276,7 +277,9 @@ function PlainCells({ row, span }: { readonly row: Row; readonly span: number })
     <>
       <td>
         {kind && <span className="quiet">{t(kind)} </span>}
-        <span className="mono">{row.value}</span>
+        <span className="mono">
+          <Unbroken>{row.value}</Unbroken>
+        </span>
       </td>
       <td colSpan={span} className={row.result === 'refused' ? 'wrong-word' : 'quiet'}>
         <Reason parts={row.reason_parts} />

@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { Swatch } from '../addresses/States'
 import { Icon } from '../ui/Icon'
 import { t } from '../ui/i18n'
+import { Unbroken } from '../ui/Unbroken'
 import type { Result } from './find'
 
 type Props = {
@@ -37,7 +38,11 @@ export function Results({ results, activeIndex, onActivate, onChoose }: Props): 
           >
             {result.state ? <Swatch state={result.state} /> : <i className="strip-mark" />}
             <span className="found-texts">
-              {result.address && <span className="mono">{result.address}</span>}
+              {result.address && (
+                <span className="mono">
+                  <Unbroken>{result.address}</Unbroken>
+                </span>
+              )}
               {result.name && <b>{result.name}</b>}
               {result.site && <span className="found-site cut">{result.site}</span>}
               {result.details && <span className="quiet cut">{result.details}</span>}

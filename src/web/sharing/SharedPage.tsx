@@ -8,6 +8,7 @@ import { ConnectionBanner } from '../frame/ConnectionBanner'
 import { isMissing } from '../parts/useData'
 import { t } from '../ui/i18n'
 import { Loading } from '../ui/Loading'
+import { Unbroken } from '../ui/Unbroken'
 
 export function SharedPage({ token }: { readonly token: string }): ReactNode {
   const { data, error } = useQuery({
@@ -27,8 +28,22 @@ export function SharedPage({ token }: { readonly token: string }): ReactNode {
   const { shared_by: name, resource_data: resource } = data
   const tags = Object.entries(resource.tags ?? {}).map(([key, value]) => value || key)
   const facts: readonly (readonly [name: string, value: ReactNode])[] = [
-    [t('network'), resource.cidr && <span className="mono">{resource.cidr}</span>],
-    [t('address'), resource.hostname && <span className="mono">{resource.ip_address}</span>],
+    [
+      t('network'),
+      resource.cidr && (
+        <span className="mono">
+          <Unbroken>{resource.cidr}</Unbroken>
+        </span>
+      ),
+    ],
+    [
+      t('address'),
+      resource.hostname && (
+        <span className="mono">
+          <Unbroken>{resource.ip_address}</Unbroken>
+        </span>
+      ),
+    ],
     [t('regions'), resource.region_count],
     [t('hosts'), resource.host_count],
     [t('usage'), resource.utilization !== undefined && `${resource.utilization} %`],

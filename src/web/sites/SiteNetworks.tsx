@@ -8,6 +8,7 @@ import { PAGE_SIZE } from '../parts/usePagedList'
 import { useTruncated } from '../parts/useTruncated'
 import { t } from '../ui/i18n'
 import { Link } from '../ui/Link'
+import { Unbroken } from '../ui/Unbroken'
 import { UsageBar } from './UsageBar'
 
 type Row = Api.Site['networks'][number]
@@ -46,7 +47,9 @@ const columnsFor = (parents: ReadonlySet<Row>): Column<Row>[] => [
     cellClass: 'site-cidr',
     cell: ({ id, cidr, vrf, depth }) => (
       <Link to={`networks/${id}`} className="row-link" style={{ paddingLeft: depth * LEVEL_WIDTH }}>
-        <span className="mono">{cidr}</span>
+        <span className="mono">
+          <Unbroken>{cidr}</Unbroken>
+        </span>
         {vrf !== 'default' && <span className="quiet"> {vrf}</span>}
       </Link>
     ),
@@ -56,7 +59,12 @@ const columnsFor = (parents: ReadonlySet<Row>): Column<Row>[] => [
   {
     title: t('gateway'),
     cellClass: 'titled',
-    cell: ({ gateway }) => gateway && <span className="mono">{gateway}</span>,
+    cell: ({ gateway }) =>
+      gateway && (
+        <span className="mono">
+          <Unbroken>{gateway}</Unbroken>
+        </span>
+      ),
   },
   {
     title: t('dhcp'),

@@ -5,9 +5,11 @@ import { openWarnings, type Warning } from '../api/warnings'
 import { useSentences } from '../errors/useSentences'
 import { Icon } from './Icon'
 import { t } from './i18n'
+import { Unbroken } from './Unbroken'
 
 export function WarningText({ warning }: { readonly warning: Warning }): ReactNode {
-  return useSentences()(`warning.${warning.code}`, warning.details ?? {}, warning.message)
+  const text = useSentences()(`warning.${warning.code}`, warning.details ?? {}, warning.message)
+  return <Unbroken>{text}</Unbroken>
 }
 
 type PreviewProps = { readonly warnings: readonly Warning[] | undefined }
