@@ -8,7 +8,7 @@ export const columns = {
   free: { title: 'free', width: '98px', isNumber: true },
   vlan: { title: 'vlan', width: 'minmax(50px, 110px)', isNumber: false },
   gateway: { title: 'gateway', width: '116px', isNumber: false },
-  site: { title: 'site', width: 'minmax(40px, 100px)', isNumber: false },
+  site: { title: 'site', width: 'minmax(40px, 130px)', isNumber: false },
   role: { title: 'role', width: 'minmax(40px, 100px)', isNumber: false },
   tenant: { title: 'tenant', width: 'minmax(40px, 100px)', isNumber: false },
   status: { title: 'networkStatus', width: 'minmax(40px, 84px)', isNumber: false },
