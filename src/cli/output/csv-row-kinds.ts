@@ -158,6 +158,7 @@ export const ROW_KINDS: Readonly<Record<string, RowKind>> = {
   SearchResult: {
     always: 'kind network_id cidr vrf description location',
     sometimes: 'free ip taken reservation range vlan zone record former',
+    added: 'for_hosts site prefix',
   },
   Sighting: {
     always: `ip verdict mac_address source first_seen_at seen_at silent_since allocation_id
