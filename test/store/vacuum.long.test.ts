@@ -69,7 +69,8 @@ function countingDisk(free: number) {
 }
 
 t.test('pruning shrinks the state and the search index, and changes no data', async t => {
-  const count = 6000
+  // A vacuum may leave up to 1 MiB free, so each file must be well over twice as large at first.
+  const count = 12_000
   const directory = temporaryDirectory(t)
   const store = await openStoreAsItIs(t, directory, QUICKLY)
   const unvacuumed = await openStore(t, ':memory:')
@@ -104,9 +105,9 @@ t.test('pruning shrinks the state and the search index, and changes no data', as
     idempotencyMax: null,
     rowsMax: 250,
   } as const
-  await apply(Array(50).fill(prune))
+  await apply(Array(100).fill(prune))
   const past = { fromRevision: 0, fromId: 0, beforeRevision: 2 * count - 200 }
-  await apply(Array(25).fill({ ...prune, changesMax: null, past }))
+  await apply(Array(50).fill({ ...prune, changesMax: null, past }))
   for (const { path, bytes, freeBytes } of before) {
     await until(`${path} has halved`, () => sizeOf(path) < (bytes - freeBytes) / 2)
     t.equal(
