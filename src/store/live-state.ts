@@ -182,10 +182,13 @@ export class LiveState {
   apply(entries: readonly ApplyEntry[], refusedIndex: number): BatchResult {
     try {
       this.#transaction.open()
+      const hadCluster = this.#rows.state.cluster !== null
       const result = applyEntries(entries, refusedIndex, { rows: this.#rows, ledger: this.#ledger })
       if (result.thrown === null) this.#transaction.countEntries(entries.length)
       // The ledger is about to be reloaded from SQLite, so the buffered writes must be stored first.
       else this.#transaction.commit()
+      // `ipam cluster recover` refuses a state without a cluster, even if the log has acknowledged writes.
+      if (!hadCluster && this.#rows.state.cluster !== null) this.#transaction.commit()
       return result
     } catch (error) {
       this.guard.fail(error as Error)
