@@ -188,8 +188,10 @@ t.test('an open transaction commits after a delay, or at once when it is large',
     cpSync(directory, copy, { recursive: true })
     return openStore(t, copy).then(reopened => reopened.appliedIndex())
   }
-  store.apply([entries.command(genesis), entries.command(createNetwork('10.0.0.0/16'))])
-  t.equal(await indexOnDisk(), 0)
+  // A cluster's first entry is the only one that is committed at once.
+  store.apply([entries.command(genesis)])
+  store.apply([entries.command(createNetwork('10.0.0.0/16'))])
+  t.equal(await indexOnDisk(), 1)
   await clock.run(1000)
   t.equal(await indexOnDisk(), 2)
   store.apply([entries.command(createAllocation(1))])
