@@ -1,5 +1,5 @@
 // What /api/v1 and /ipam both need to create or edit a webhook: the check of its URL, and its secrets.
-import { AUTHORIZATION_CHARACTERS_MAX, checkWebhookUrl } from '../../ledger/index.js'
+import { AUTHORIZATION_CHARACTERS_MAX, checkWebhookUrl, type Webhook } from '../../ledger/index.js'
 import { becauseIt } from '../../lib/index.js'
 import { ApiError, invalidSecret, invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
@@ -37,20 +37,15 @@ export function sealedAuthorization<Absent extends null | undefined>(
 }
 
 /**
- * The command's field for `resend_missed`. The leader skips the events of a webhook whose owner has lost access, so
- * resending them now would lose them for good.
+ * The leader skips the events of a webhook whose owner has lost access, so resending them now would lose them for good.
+ * @param webhook one that the caller may see, because the error tells about its owner
  * @throws ApiError 400
  */
-export function resendOf(
-  call: Call,
-  id: number,
-  isWanted = false,
-): { readonly resendMissed?: true } {
-  if (!isWanted) return {}
-  const webhook = call.view.reads.webhooks.webhook(id)
-  const loss = webhook && stoppedReasonOf(webhook, call)
-  if (loss === null) return { resendMissed: true }
-  throw invalidValueError('resend_missed', true, `the webhook has lost its access (${loss})`)
+export function requireAccessForResend(call: Call, webhook: Webhook): void {
+  const loss = stoppedReasonOf(webhook, call)
+  if (loss === null) return
+  const why = `the webhook has lost its access (${loss}); restore its owner's access first, or enable it without resending`
+  throw invalidValueError('resend_missed', true, why)
 }
 
 /** A new signing key, encrypted as it is stored. */

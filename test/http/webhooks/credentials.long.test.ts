@@ -46,6 +46,8 @@ t.test("the URL of a webhook in Slack's format is a secret", async t => {
   t.strictSame((await ask('PATCH', HOOK, { url: fields.url })).json, shown, 'nor does the same URL')
   t.match((await ask('PATCH', HOOK, { format: 'json' })).json.error, /together with the url/)
   t.match((await ask('PATCH', HOOK, { ...shown, format: 'json' })).json.error, /whole URL/)
+  const copy = await ask('POST', PATH, { url: shown.url, format: 'slack' })
+  t.match(copy.json.error, /whole URL/, 'the shown URL cannot be copied to a new webhook')
   const moved = await ask('PATCH', HOOK, { url: `${url}/hidden-too` })
   t.strictSame(moved.json, { ...shown, has_authorization: false })
   const history = await ipam.callAs('admin', 'GET', '/api/audit-logs')
@@ -69,4 +71,24 @@ t.test("only an admin's webhook can ask for alerts", async t => {
   const byAdmin = await ipam.callAs('admin', 'PATCH', HOOK, { actions: ['alert.*'] })
   t.equal(byAdmin.status, 400, 'the owner counts, not the editor')
   t.has((await ipam.callAs('admin', 'POST', PATH, { url, actions })).json, { actions })
+})
+
+t.test("a resend needs the owner's access, and tells only those who see the webhook", async t => {
+  const ipam = await startIpam(t)
+  const regional = { webhook_url: url, events: ['region.created'] }
+  const created = await ipam.callAs('manager', 'POST', '/ipam/webhooks', regional)
+  const users: { id: number; username: string }[] = (
+    await ipam.callAs('admin', 'GET', '/api/users')
+  ).json.data
+  for (const [name, role] of [
+    ['manager', 'user'],
+    ['other', 'manager'],
+  ]) {
+    const user = users.find(({ username }) => username === name)
+    t.equal((await ipam.callAs('admin', 'PUT', `/api/users/${user?.id}`, { role })).status, 200)
+  }
+  const path = `/ipam/webhooks/${created.json.webhook_id}`
+  const resend = { is_active: true, resend_missed: true }
+  t.match(JSON.stringify((await ipam.callAs('admin', 'PATCH', path, resend)).json), /right-lost/)
+  t.equal((await ipam.callAs('other', 'PATCH', path, resend)).status, 404)
 })

@@ -10,8 +10,8 @@ import { withSignal } from '../../call-signal.js'
 import { submit } from '../../commands/submit.js'
 import {
   newSealedSecret,
+  requireAccessForResend,
   requireUrl,
-  resendOf,
   sealedAuthorization,
   secretOf,
 } from '../../commands/webhook-commands.js'
@@ -123,7 +123,11 @@ const updateWebhook = defineRoute({
       isActive: body.is_active,
       authorization: sealedAuthorization(call, body.authorization),
     })
-    const resend = resendOf(call, id, body.resend_missed)
+    if (body.resend_missed) {
+      await call.awaitLinearizableRead()
+      requireAccessForResend(call, requireWebhook(call))
+    }
+    const resend = body.resend_missed ? { resendMissed: true } : {}
     const command = { type: 'webhook.update', id, set, ...resend } as const
     const { result, headers } = await submit(call, command, body)
     const { webhook } = expectResult(result, 'webhook')

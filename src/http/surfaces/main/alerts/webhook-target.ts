@@ -17,7 +17,8 @@ const SLACK_URL = /^https:\/\/hooks\.slack(-gov)?\.com\/services\//i
 /** Leaves out a format that does not change, so that such a command also works under an upgrade hold. @throws ApiError 400 */
 export function targetOf(call: Call, wanted: Wanted, current?: Webhook): Target {
   const { url, format = defaultFormat(call, url, current) } = wanted
-  if (current?.format === 'slack' && url.endsWith(HIDDEN_PATH))
+  const involvesSlack = format === 'slack' || current?.format === 'slack'
+  if (involvesSlack && url.endsWith(HIDDEN_PATH))
     throw invalidSecret('url', `it must be the whole URL, with its path in place of ${HIDDEN_PATH}`)
   if (format === 'json') return current?.format === 'slack' ? { url, format } : { url }
   const secretUrl = call.app.service.secrets.seal(url, 'webhook')

@@ -21,8 +21,8 @@ import { withSignal } from '../../../call-signal.js'
 import { submitOrReplay } from '../../../commands/submit.js'
 import {
   newSealedSecret,
+  requireAccessForResend,
   requireUrl,
-  resendOf,
   sealedAuthorization,
   secretOf,
 } from '../../../commands/webhook-commands.js'
@@ -143,7 +143,8 @@ const updateWebhook = defineRoute({
       const filter = filterOf(call, body)
       const target = targetChanges(call, body, current)
       const set = omitUndefined({ ...target, description, isActive, filter, authorization })
-      const resend = resendOf(call, current.id, body.resend_missed)
+      if (body.resend_missed) requireAccessForResend(call, current)
+      const resend = body.resend_missed ? { resendMissed: true } : {}
       return { type: 'webhook.update', id: current.id, set, ...resend } as const
     }
     const { result, headers } = await submitOrReplay(call, plan, body)
@@ -187,9 +188,15 @@ const testWebhook = defineRoute({
     const webhook = requireWebhook(call)
     requireManage(call.access)
     const event = {
-      ...{ revision: 0, n: 0, time: timestamp(call.app.nowMs()), action: 'test' },
-      ...{ resource: formatId.other('webhook', webhook.id), before: null, after: null },
-      ...{ user: call.caller?.user.username ?? 'system', details: 'A test of this webhook' },
+      revision: 0,
+      n: 0,
+      time: timestamp(call.app.nowMs()),
+      action: 'test',
+      resource: formatId.other('webhook', webhook.id),
+      before: null,
+      after: null,
+      user: call.caller?.user.username ?? 'system',
+      details: 'A test of this webhook',
     }
     const { testSender } = call.app
     const result = await withSignal(call, signal =>
