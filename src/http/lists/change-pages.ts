@@ -23,10 +23,7 @@ export class ChangeCursors {
     query: PagingQuery,
   ): Search {
     const [id] = this.#cursors.read(query) ?? []
-    if (id === undefined) return search
-    if (search.olderThan !== undefined && changeId(search.olderThan) < id) return search
-    const revision = Math.floor(id / CHANGES_PER_REVISION)
-    return { ...search, olderThan: { revision, n: id % CHANGES_PER_REVISION } }
+    return id === undefined ? search : olderThanId(id, search)
   }
 
   /** @param last null on the last page */
@@ -47,6 +44,16 @@ export class ChangeCursors {
       headers: this.headers(call, last?.position ?? null, limit),
     }
   }
+}
+
+/** Narrows a search so that it leaves out the change with this id and all newer ones. */
+export function olderThanId<Search extends Pick<ChangeQuery, 'olderThan'>>(
+  id: number,
+  search: Search,
+): Search {
+  if (search.olderThan !== undefined && changeId(search.olderThan) <= id) return search
+  const revision = Math.floor(id / CHANGES_PER_REVISION)
+  return { ...search, olderThan: { revision, n: id % CHANGES_PER_REVISION } }
 }
 
 /** Searches until it has `search.limit` changes to show. @param render returns null for a change that is not shown */

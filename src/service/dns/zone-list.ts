@@ -94,7 +94,8 @@ function orderKeyOf(name: string): string {
 /** @param zones sorted by name @returns the index of the first zone that sorts after `name`, which need not exist */
 export function indexAfterZone(zones: readonly Zone[], name: string): number {
   const key = orderKeyOf(name)
-  let [from, to] = [0, zones.length]
+  let from = 0
+  let to = zones.length
   while (from < to) {
     const middle = (from + to) >> 1
     if (orderKeyOf(zones[middle]?.name ?? '') <= key) from = middle + 1

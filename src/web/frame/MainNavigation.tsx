@@ -15,7 +15,8 @@ const TABS_MAX = { narrow: 3, small: 8 }
 export function MainNavigation(): ReactNode {
   const { path } = useLocation()
   const isPhone = useScreen('phone')
-  const [isNarrow, isSmall] = [useScreen('narrow'), useScreen('small')]
+  const isNarrow = useScreen('narrow')
+  const isSmall = useScreen('small')
   const tabsMax = isNarrow ? TABS_MAX.narrow : isSmall ? TABS_MAX.small : routes.length
   const current = routeOf(path)
   const session = useSession()

@@ -25,7 +25,8 @@ export type ColumnChoice = {
 export function useColumns({ forest, within }: OpenTree, matches: NetworkTreeData): ColumnChoice {
   const [chosen, setChosen] = useState(rememberedColumns)
   const filled = useFilledColumns(forest, matches)
-  const [isNarrow, isSmall] = [useScreen('narrow'), useScreen('small')]
+  const isNarrow = useScreen('narrow')
+  const isSmall = useScreen('small')
   const wanted = chosen ?? (isSmall ? filled.slice(0, SMALL_SCREEN_COLUMNS_MAX) : filled)
   const fitting = isNarrow ? wanted.filter(name => name === 'free') : wanted
   return {

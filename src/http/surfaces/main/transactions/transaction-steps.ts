@@ -106,7 +106,8 @@ export function planSteps(
   const plan = (step: Step, prefix: string): TransactionStep[] => {
     if (step.create_network) return networks.create(step.create_network, prefix)
     if (step.update_network) return networks.update(step.update_network, prefix, planned)
-    const [[kind, body] = ['', null]] = Object.entries(step)
+    const [kind] = Object.keys(step)
+    const body = step[kind as PlainKind]
     // The cast is safe because the type of `rules` pairs each kind with its body.
     const rule = rules[kind as PlainKind] as StepRule<PlainKind>
     return [rule(body as StepBody<PlainKind>, prefix, nowMs)]

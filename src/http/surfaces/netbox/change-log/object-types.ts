@@ -83,8 +83,10 @@ function describeAddress(image: Image, context: Context): Description {
 
 /** A run's image names its ends `ip` and `end_ip`. */
 function describeRange(image: Image, context: Context): Description {
-  const [start, end] = [String(image.first ?? image.ip), String(image.last ?? image.end_ip)]
-  const [first, last] = [parseAddress(start), parseAddress(end)]
+  const start = String(image.first ?? image.ip)
+  const end = String(image.last ?? image.end_ip)
+  const first = parseAddress(start)
+  const last = parseAddress(end)
   const mask = maskIn(image, context)
   const range = {
     ...first,

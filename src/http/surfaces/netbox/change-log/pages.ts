@@ -4,6 +4,7 @@ import { type ChangeQuery, type SampledChange, visitInSlices } from '../../../..
 import { ApiError } from '../../../answer/api-error.js'
 import { withSignal } from '../../../call-signal.js'
 import { changeId } from '../../../history/change-id.js'
+import { olderThanId } from '../../../lists/change-pages.js'
 import type { Context } from '../context.js'
 import type { ChangeSelection } from './filters.js'
 
@@ -33,7 +34,7 @@ export async function readChangePage(
   { beforeId, skip, count }: ChangeWindow,
   context: Context,
 ): Promise<ChangePage> {
-  const remaining = beforeId === null ? query : below(beforeId, query)
+  const remaining = beforeId === null ? query : olderThanId(beforeId, query)
   if (matches === null)
     return search({ ...remaining, skip, limit: count, countMs: COUNT_MS }, context)
   const rows: SampledChange[] = []
@@ -48,7 +49,7 @@ export async function readChangePage(
     })
     const last = found.rows[CHANGES_PER_READ - 1]
     if (last === undefined) return { rows, total, totalIsExact: true }
-    next = below(changeId(last), next)
+    next = olderThanId(changeId(last), next)
   }
   if (rows.length === count) return { rows, total, totalIsExact: false }
   throw new ApiError(
@@ -62,16 +63,6 @@ function search(query: ChangeQuery, { call }: Context): Promise<ChangePage> {
   return withSignal(call, signal => call.view.searchIndex.changes(query, signal))
 }
 
-/** Leaves out the entry with this id and all newer ones. */
-function below(id: number, query: ChangeQuery): ChangeQuery {
-  if (query.olderThan !== undefined && changeId(query.olderThan) <= id) return query
-  const olderThan = {
-    revision: Math.floor(id / CHANGES_PER_REVISION),
-    n: id % CHANGES_PER_REVISION,
-  }
-  return { ...query, olderThan }
-}
-
 /** @returns null if there is no such entry, or the caller may not see it */
 export async function findChange(
   id: number,
@@ -80,7 +71,7 @@ export async function findChange(
 ): Promise<SampledChange | null> {
   const fromRevision = Math.floor(id / CHANGES_PER_REVISION)
   const { rows } = await search(
-    { ...below(id + 1, query), fromRevision, limit: 1, countMs: 0 },
+    { ...olderThanId(id + 1, query), fromRevision, limit: 1, countMs: 0 },
     context,
   )
   return rows.find(change => changeId(change) === id) ?? null
