@@ -92,7 +92,7 @@ export async function runProgram(
 }
 
 /** Builds the command tree. Only `loaded` entries get their options and subcommands; the rest are stubs. */
-async function commandTree(
+export async function commandTree(
   { io, entries }: Program,
   loaded: readonly CommandEntry[],
 ): Promise<Command> {
