@@ -17,7 +17,7 @@ data:
       - { node_id: 1, raft_addr: "ipam-0.ipam-nodes:5001", api_addr: "ipam-0.ipam-nodes:8080" }
       - { node_id: 2, raft_addr: "ipam-1.ipam-nodes:5001", api_addr: "ipam-1.ipam-nodes:8080" }
       - { node_id: 3, raft_addr: "ipam-2.ipam-nodes:5001", api_addr: "ipam-2.ipam-nodes:8080" }
-  # Arguments for each pod. A pod that loses its volume must rejoin under a new id: docs/operate/deploy.md
+  # Arguments for each pod. A pod that loses its volume must rejoin under a new id: docs/operate/kubernetes.md
   ipam-0: --node 1
   ipam-1: --node 2
   ipam-2: --node 3
@@ -120,7 +120,7 @@ spec:
             failureThreshold: 1
             timeoutSeconds: 2
           resources:
-            # For 3,000 networks and 30,000 hosts. See "Sizing" in docs/operate/deploy.md.
+            # For 3,000 networks and 30,000 hosts. See docs/operate/sizing.md.
             requests: { cpu: 500m, memory: 768Mi }
           securityContext:
             allowPrivilegeEscalation: false
@@ -142,6 +142,6 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources:
-          # For 3,000 networks, 30,000 hosts and 10,000 new leases per day. See "Sizing" in docs/operate/deploy.md.
+          # For 3,000 networks, 30,000 hosts and 10,000 new leases per day. See docs/operate/sizing.md.
           # Choose the size before the first apply, because Kubernetes refuses to change it in an existing StatefulSet.
           requests: { storage: 10Gi }

@@ -155,7 +155,7 @@ async function startRestoredCluster(operator: Operator): Promise<void> {
 }
 
 async function rotateSecret(t: Test, operator: Operator): Promise<void> {
-  await operator.follow('/dev/urandom')
+  await operator.follow('RETIRED=$SAFE')
   await t.rejects(operator.follow('# 2.'), /ended with 1: $/, 'step 2 needs step 1')
   await operator.follow('# 1.')
   await t.rejects(operator.follow('# 3.'), /ended with 1: $/, 'step 3 needs step 2')

@@ -112,7 +112,7 @@ t.test(
       body: { ip: '10.0.0.2' },
     })
 
-    // One pod loses its volume, and is replaced as docs/operate/deploy.md describes.
+    // One pod loses its volume, and is replaced as docs/operate/kubernetes.md describes.
     await pods.loseVolume(1, '--node 4 --join')
     const replaceCommand = [
       'cluster',

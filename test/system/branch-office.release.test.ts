@@ -16,7 +16,7 @@ import { shell } from './served-cluster.js'
 import { until } from './until.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
-const PAGE = 'docs/operate/multi-site.md'
+const PAGE = 'docs/operate/branch-office.md'
 const BRANCH_ADDRESS = '10.3.0.2'
 const RAFT_ADDRESS = `${BRANCH_ADDRESS}:5001`
 

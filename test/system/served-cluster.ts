@@ -100,7 +100,9 @@ export class ServedCluster {
   /** Gives this node's ca.pem to the clients, and to a new balancer, whose certificate is signed there. */
   async renewBalancer({ directory }: Member): Promise<void> {
     const folder = mkdtempSync(join(this.home, 'balancer-'))
-    const lines = bashBlocks('docs/operate/deploy.md').find(block => block.includes('CN=balancer'))
+    const lines = bashBlocks('docs/operate/load-balancer.md').find(block =>
+      block.includes('CN=balancer'),
+    )
     const script = String(lines)
       .replaceAll('/etc/ipam', directory)
       .replace('DNS:ipam.example.com', 'IP:127.0.0.1')
