@@ -5,11 +5,11 @@ data=/var/lib/ipam
 backup=/backups/ipam-2026-11-23.backup
 # Prints the Nth bash block after a heading, without the commands that a manually configured, open cluster skips.
 manual() {
-    awk -v heading="### $1" -v wanted="$2" '
-        $0 == heading { found = 1 }
+    awk -v heading="$1" -v wanted="$2" '
+        /^#+ / && substr($0, length($1) + 2) == heading { found = 1 }
         /^```$/ { printing = 0 }
         printing
-        found && /^```bash/ && ++count == wanted { printing = 1 }' /opt/ipam/docs/operate/backup.md |
+        found && /^```bash/ && ++count == wanted { printing = 1 }' /opt/ipam/docs/operate/restore.md |
         grep -vE '^ipam (login|cluster invite|cluster join)'
 }
 follow() { timeout 120 bash -exc "$(cat)" >&2; }

@@ -1,4 +1,4 @@
-// Node metrics: per-peer series appear and disappear with the peer, and every metric in docs/operate/monitoring.md exists.
+// Node metrics: per-peer series appear and disappear with the peer, and every metric in the manual exists.
 
 import { readFileSync } from 'node:fs'
 import type { Registry } from 'prom-client'
@@ -162,40 +162,38 @@ t.test('the Raft driver reports snapshot progress on both sender and receiver', 
   await cluster.waitUntilCaughtUp()
 })
 
-t.test(
-  'every metric in docs/operate/monitoring.md exists, and every metric has a help text',
-  async t => {
-    const registry = createRegistry()
-    const { store } = await openGateway(t)
-    raftMetrics(registry)
-    const raft = {} as Parameters<typeof addNodeGauges>[1]['raft'] & PeerMetricsParts['raft']
-    addNodeGauges(registry, { raft, store, pendingCount: () => 0 })
-    addScopeGauges(registry, store, {} as Parameters<typeof addScopeGauges>[2])
-    addPeerMetrics(registry, { raft, traffic: () => [], clock: { monotonicMs: () => 0 } })
-    addLinkHealthMetrics(registry, () => [])
-    addToleranceGauge(registry, () => null)
-    addNonVoterGauges(registry, 1, () => ({ memberIds: [], nonVoterIds: [] }))
-    new HttpMetrics(registry)
-    comparisonMetrics(registry, () => 0)
-    addOtherClusterGauge(registry, () => [])
-    addCertificateGauge(registry, () => [])
-    ruleFailureCounter(registry)
-    mailMetrics(registry)
-    webhookMetrics(registry)
-    addWebhookGauge(registry, () => 0)
-    new DhcpServer({ interfaces: [], relays: [] }, { log: silentLog, registry })
-    new Probes({ registry: registry as Registry } as ConstructorParameters<typeof Probes>[0])
-    new DnsServer(
-      { listen: [], allow: [], staleForMs: 0, updatesPerMinute: 1, isOpen: true },
-      { log: silentLog, registry },
-    )
-    const metrics = [...registry.getMetricsAsArray(), ...registry.slicedGauges]
-    const names = metrics.map(({ name }) => name)
-    for (const { name, help } of metrics) t.match(help, /\w+ \w+/, name)
-    const page = readFileSync('docs/operate/monitoring.md', 'utf8')
-    const rows = page.split('\n').filter(line => line.startsWith('| `'))
-    const documented = rows.flatMap(row => [...(row.split(' | ')[0] ?? '').matchAll(/`(\w+)`/g)])
-    t.ok(documented.length > 10)
-    for (const [, name = ''] of documented) t.ok(names.includes(name), name)
-  },
-)
+t.test('every metric in the manual exists, and every metric has a help text', async t => {
+  const registry = createRegistry()
+  const { store } = await openGateway(t)
+  raftMetrics(registry)
+  const raft = {} as Parameters<typeof addNodeGauges>[1]['raft'] & PeerMetricsParts['raft']
+  addNodeGauges(registry, { raft, store, pendingCount: () => 0 })
+  addScopeGauges(registry, store, {} as Parameters<typeof addScopeGauges>[2])
+  addPeerMetrics(registry, { raft, traffic: () => [], clock: { monotonicMs: () => 0 } })
+  addLinkHealthMetrics(registry, () => [])
+  addToleranceGauge(registry, () => null)
+  addNonVoterGauges(registry, 1, () => ({ memberIds: [], nonVoterIds: [] }))
+  new HttpMetrics(registry)
+  comparisonMetrics(registry, () => 0)
+  addOtherClusterGauge(registry, () => [])
+  addCertificateGauge(registry, () => [])
+  ruleFailureCounter(registry)
+  mailMetrics(registry)
+  webhookMetrics(registry)
+  addWebhookGauge(registry, () => 0)
+  new DhcpServer({ interfaces: [], relays: [] }, { log: silentLog, registry })
+  new Probes({ registry: registry as Registry } as ConstructorParameters<typeof Probes>[0])
+  new DnsServer(
+    { listen: [], allow: [], staleForMs: 0, updatesPerMinute: 1, isOpen: true },
+    { log: silentLog, registry },
+  )
+  const metrics = [...registry.getMetricsAsArray(), ...registry.slicedGauges]
+  const names = metrics.map(({ name }) => name)
+  for (const { name, help } of metrics) t.match(help, /\w+ \w+/, name)
+  const pages = ['docs/operate/monitoring.md', 'docs/reference/metrics.md']
+  const lines = pages.flatMap(page => readFileSync(page, 'utf8').split('\n'))
+  const rows = lines.filter(line => line.startsWith('| `'))
+  const documented = rows.flatMap(row => [...(row.split(' | ')[0] ?? '').matchAll(/`(\w+)`/g)])
+  t.ok(documented.length > 10)
+  for (const [, name = ''] of documented) t.ok(names.includes(name), name)
+})
