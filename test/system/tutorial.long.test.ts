@@ -1,4 +1,4 @@
-// Runs the commands of the tutorial, the README and the planning page as written, and compares what they print with the answers shown.
+// Runs the commands of the tutorial, the README and the planning guides as written, and compares what they print with the answers shown.
 import { join } from 'node:path'
 import type { Test } from 'tap'
 import { claimPort } from '../support/port-claims.js'
@@ -12,6 +12,13 @@ import { until } from './until.js'
 import { runBash } from './workflow.js'
 
 const TUTORIAL_PORT = 8081
+
+/** The pages of one group build on each other, so they run in this order on one node. */
+const PAGE_GROUPS: readonly (readonly string[])[] = [
+  ['README.md'],
+  ['networks', 'hosts', 'vlans', 'tags', 'nat', 'vrfs'].map(name => `docs/use/${name}.md`),
+  ['docs/use/sites.md'],
+]
 
 t.test('the tutorial gives the answers it shows', async t => {
   const port = await firstOfThreeFreePorts()
@@ -36,10 +43,10 @@ t.test('the tutorial gives the answers it shows', async t => {
   await cluster.interrupt()
 })
 
-for (const page of ['README.md', 'docs/use/planning.md'])
-  t.test(`the examples of ${page} give the answers it shows`, t => checkExamples(t, page))
+for (const pages of PAGE_GROUPS)
+  t.test(`the examples of ${pages.join(', ')} give the answers shown`, t => checkPages(t, pages))
 
-async function checkExamples(t: Test, page: string): Promise<void> {
+async function checkPages(t: Test, pages: readonly string[]): Promise<void> {
   const directory = temporaryDirectory(t)
   const [port] = await freePorts(1)
   const url = `http://127.0.0.1:${port}`
@@ -51,11 +58,24 @@ async function checkExamples(t: Test, page: string): Promise<void> {
   killOnTeardown(t, [daemon])
   daemon.start()
   await daemon.ready()
+  // The README runs the program by its path in a clone, whereas a guide may write a file.
+  for (const page of pages)
+    await checkExamples(t, page, {
+      url,
+      directory: page === 'README.md' ? projectRoot() : directory,
+    })
+}
+
+async function checkExamples(
+  t: Test,
+  page: string,
+  { url, directory }: { readonly url: string; readonly directory: string },
+): Promise<void> {
   const answered = examples(page).filter(({ answer }) => answer !== '')
-  t.ok(answered.length > 0, 'it shows answers')
+  t.ok(answered.length > 0, `${page} shows answers`)
   for (const { commands, answer } of answered) {
     const script = `${DEFINE_IPAM}; export IPAM_SERVER=${url}\n${commands.replaceAll('http://localhost:8080', url)}`
-    const { printed } = await runBash(script, { directory: projectRoot() })
+    const { printed } = await runBash(script, { directory })
     // The README wraps long lines of JSON, and indents the rest.
     const unbroken = (text: string): string => withoutChance(text).replaceAll('\n ', '')
     t.equal(unbroken(printed), unbroken(answer), commands)
