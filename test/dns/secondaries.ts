@@ -1,4 +1,4 @@
-// Runs Debian's BIND, Knot and NSD as secondaries on loopback, configured as docs/use/dns.md says.
+// Runs Debian's BIND, Knot and NSD as secondaries on loopback, configured as docs/use/dns-secondaries.md says.
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -17,15 +17,22 @@ export type Setup = {
 const keysOf = ({ zones }: Setup): Key[] => zones.flatMap(({ key }) => key ?? [])
 const at = ({ host, port }: DnsAddress): string => `${host}@${port}`
 
-function bind(setup: Setup, directory: string): string[] {
-  const { listen, primaries, zones } = setup
-  const primariesWith = (key: Key | null) =>
-    primaries.map(each => `${each.host} port ${each.port}${key ? ` key ${key.name}` : ''};`)
+/** Keeps BIND on one address and in one directory, and stops it from asking other servers. */
+export function bindOptions(listen: DnsAddress, directory: string): string[] {
   return [
     `options { directory "${directory}"; pid-file none; session-keyfile none;`,
     `  listen-on port ${listen.port} { ${listen.host}; }; listen-on-v6 { none; };`,
     `  transfer-source ${listen.host}; recursion no; dnssec-validation no; notify no; };`,
     'controls { };',
+  ]
+}
+
+function bind(setup: Setup, directory: string): string[] {
+  const { listen, primaries, zones } = setup
+  const primariesWith = (key: Key | null) =>
+    primaries.map(each => `${each.host} port ${each.port}${key ? ` key ${key.name}` : ''};`)
+  return [
+    ...bindOptions(listen, directory),
     ...keysOf(setup).map(
       key => `key ${key.name} { algorithm hmac-sha256; secret "${key.secret}"; };`,
     ),
@@ -87,10 +94,19 @@ export function missing(program: Program): string | false {
 
 /** It is stopped when the test ends. @returns a function that gives its log so far */
 export function startSecondary(t: Test, program: Program, setup: Setup): () => string {
-  const { path, flags, configure } = programs[program]
+  return startConfigured(t, program, directory => programs[program].configure(setup, directory))
+}
+
+/** Like `startSecondary`, with the lines of configuration that `configure` returns. */
+export function startConfigured(
+  t: Test,
+  program: Program,
+  configure: (directory: string) => string[],
+): () => string {
+  const { path, flags } = programs[program]
   const directory = mkdtempSync(join(tmpdir(), 'secondary-'))
   const file = join(directory, 'configuration')
-  writeFileSync(file, `${configure(setup, directory).join('\n')}\n`)
+  writeFileSync(file, `${configure(directory).join('\n')}\n`)
   const child = spawn(path, [...flags, '-c', file], { stdio: ['ignore', 'ignore', 'pipe'] })
   const closed = once(child, 'close')
   let log = ''

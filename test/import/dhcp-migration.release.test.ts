@@ -1,5 +1,5 @@
 // Runs alone: a real DHCP client gives up after a few seconds.
-// Follows docs/use/moving.md with real servers and clients.
+// Follows docs/use/migrate-dhcp.md with real servers and clients.
 import { execFile } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -17,7 +17,7 @@ import { editZone } from '../transfer/transfer-client.js'
 import { addKey, sendUpdate, signed, updateOf } from './update-client.js'
 
 const ZONE = 'lab.example'
-const MANUAL = 'docs/use/dns.md'
+const MANUAL = 'docs/use/dns-updates.md'
 const WRITERS = 6
 const UPDATES_PER_STAGE = 150
 
