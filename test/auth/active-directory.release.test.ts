@@ -49,8 +49,8 @@ const ENTRIES = [
 ]
 
 function settingsOfManual(): string {
-  const page = readFileSync(join(projectRoot(), 'docs/operate/single-sign-on.md'), 'utf8')
-  const [, settings] = /### Active Directory\n.*?```yaml\n(.*?)```/s.exec(page) ?? []
+  const page = readFileSync(join(projectRoot(), 'docs/operate/ldap.md'), 'utf8')
+  const [, settings] = /## Connect Active Directory\n.*?```yaml\n(.*?)```/s.exec(page) ?? []
   if (settings === undefined) throw new Error('the manual has no settings for Active Directory')
   return settings
 }

@@ -1,4 +1,4 @@
-// Who may use each operation, written down from docs/operate/access.md and docs/operate/security.md and not from the routes. An
+// Who may use each operation, written down from docs/reference/permissions.md and not from the routes. An
 // operation that is missing here fails access-matrix.long.test.ts. A scoped one has a request that succeeds, which
 // access-two-worlds.long.test.ts sends too.
 

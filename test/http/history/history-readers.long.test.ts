@@ -1,4 +1,4 @@
-// What each role may see and do, as docs/operate/security.md says it: history shows no more than a thing's own routes.
+// What each role may see and do, as docs/reference/permissions.md says it: history shows no more than a thing's own routes.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
@@ -11,7 +11,7 @@ import { t } from '../../support/tap.js'
 import { Harness } from '../harness.js'
 import { startOffice } from '../subnet/office.js'
 
-const page = readFileSync(join(projectRoot(), 'docs/operate/security.md'), 'utf8')
+const page = readFileSync(join(projectRoot(), 'docs/reference/permissions.md'), 'utf8')
 
 async function start(t: Test, auth: 'open' | 'required' = 'required') {
   const gateway = await StoreGateway.open()
@@ -82,7 +82,7 @@ t.test('the watch and the histories of addresses list only what everyone may rea
   }
 })
 
-t.test('a reader may export and share, and the security page says so', async t => {
+t.test('a reader may export and share, and the reference says so', async t => {
   const { harness, signIn } = await start(t)
   const reader = await signIn('reader')
   t.equal((await reader('GET', '/api/v1/export?format=csv')).status, 200)
@@ -94,9 +94,9 @@ t.test('a reader may export and share, and the security page says so', async t =
   t.match(page, /^\| `manager` \|.*`\/api\/reports\/export`/m)
 })
 
-t.test("open mode opens NetBox's endpoints, and the security page says so", async t => {
+t.test("open mode opens NetBox's endpoints, and the reference says so", async t => {
   const { harness } = await start(t, 'open')
-  const section = page.slice(page.indexOf('## Running without authentication'))
+  const section = page.slice(page.indexOf('## Requests without authentication'))
   for (const list of ['ipam/prefixes', 'tenancy/tenants', 'dcim/sites', 'extras/tags']) {
     t.equal((await harness.call('GET', `/api/${list}/`)).status, 200, list)
     t.match(section, `\`/api/${list.split('/')[0]}\``)
