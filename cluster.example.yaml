@@ -243,8 +243,8 @@ dns:
 #   relays: [10.0.0.1, 10.3.0.0/16]
 
 upgrade:
-  # Upgrade hold, which allows a rollback to the previous release. While any node has this setting, the new features of
-  # this release stay disabled.
+  # Upgrade hold, which keeps a rollback possible. While any node has this setting, the new features of this release
+  # stay disabled.
   hold: false
 
 state:
@@ -260,7 +260,8 @@ alerts:
   # Language of alert mails: en or zh.
   locale: en
   # Whether the SMTP password may be sent only over TLS. required: TLS is mandatory. offered: the password may be sent
-  # without TLS, which logs a warning. auto: TLS is mandatory unless the password was stored by version 1.0.0.
+  # without TLS, which logs a warning. auto: the same as required, apart from an exception that the upgrade notes
+  # describe.
   smtp_tls: auto
 
 notifications:

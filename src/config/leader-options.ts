@@ -40,7 +40,7 @@ export const leaderOptions = [
     type: 'text',
     default: 'auto',
     oneOf: ['auto', 'offered', 'required'],
-    help: 'Whether the SMTP password may be sent only over TLS. required: TLS is mandatory. offered: the password may be sent without TLS, which logs a warning. auto: TLS is mandatory unless the password was stored by version 1.0.0',
+    help: 'Whether the SMTP password may be sent only over TLS. required: TLS is mandatory. offered: the password may be sent without TLS, which logs a warning. auto: the same as required, apart from an exception that the upgrade notes describe',
   },
   {
     key: 'notifications.review_every',

@@ -312,7 +312,7 @@ export const optionTable = [
     type: 'flag',
     default: false,
     unknownTo: '1.3.0',
-    help: 'Upgrade hold, which allows a rollback to the previous release. While any node has this setting, the new features of this release stay disabled',
+    help: 'Upgrade hold, which keeps a rollback possible. While any node has this setting, the new features of this release stay disabled',
   },
   ...leaderOptions,
   ...outboundOptions,

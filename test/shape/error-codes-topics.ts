@@ -230,7 +230,7 @@ export const topics: readonly Topic[] = [
       'no-ca-key':
         'This node has no `tls.ca_key`, so new nodes cannot join through it with an invitation.',
       'person-needed': 'A service account cannot invite a node. Sign in as an admin.',
-      'join-version': 'The new node runs an older or newer release than the cluster.',
+      'join-version': 'The new node does not run the same release as the cluster.',
       'join-clock':
         'The clock skew between the new node and the existing node is more than a minute.',
       'join-unreachable': "The existing node cannot connect to the new node's Raft port.",
@@ -258,9 +258,9 @@ export const topics: readonly Topic[] = [
       'search-not-ready': 'This node is building its search index. Retry.',
       'stale-request': '',
       'not-understood':
-        "The leader's release is too old for this write. Finish the [upgrade](../operate/upgrade.md).",
+        'The leader must be upgraded before it can accept this write. Finish the [upgrade](../operate/upgrade.md).',
       'version-gate':
-        'This write requires a newer release on all nodes. Either a node still runs an older release, a node is down so that its release is unknown, or the upgrade hold is set. Finish the upgrade, start the node, or remove `upgrade.hold`.',
+        'This write requires that all nodes have been upgraded. Either a node has not been upgraded yet, a node is down so that its release is unknown, or the upgrade hold is set. Finish the upgrade, start the node, or remove `upgrade.hold`.',
       'not-in-service':
         'The node has not finished starting; the message says why. Use another node.',
       stopping: 'The node is stopping. Use another node.',
