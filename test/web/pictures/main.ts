@@ -1,6 +1,6 @@
-// `npm run pictures` saves console screenshots to dist/pictures, with 5,000 networks and 1,000,000 allocations.
-// --measure reports load and search times instead. --only=phone-dark selects screenshots by a part of their name.
-// --readme renews docs/use/console.png instead.
+// `npm run pictures` renews the manual's pictures in docs/use/pictures. It then saves console screenshots to
+// dist/pictures, with 5,000 networks and 1,000,000 allocations. --manual takes only the manual's pictures.
+// --measure reports load and search times instead. --only=phone-dark selects pictures by a part of their name.
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Browser, chromium } from 'playwright-core'
@@ -9,14 +9,19 @@ import { Harness } from '../../http/harness.js'
 import { freePorts, projectRoot } from '../../support/processes.js'
 import { chromiumOptions, noBrowser } from '../browser.js'
 import { openLargeSampleStore } from './large-sample-store.js'
+import { noManualPictures, takeManualPictures } from './manual.js'
 import { measure } from './measure.js'
 import { takePictures } from './pages.js'
-import { takeReadmePicture } from './readme-picture.js'
 
 const directory = join(projectRoot(), 'dist', 'pictures')
 const PORTS = { first: 22_000, last: 22_999 }
 /** A fixed time, so that screenshots change only when the pages do. */
 const NOW_MS = Date.UTC(2026, 11, 23, 10)
+
+const only =
+  process.argv.find(argument => argument.startsWith('--only='))?.slice('--only='.length) ?? ''
+const isManualOnly = process.argv.includes('--manual')
+const isMeasuring = process.argv.includes('--measure')
 
 const interruption = new AbortController()
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => interruption.abort())
@@ -26,10 +31,17 @@ const cleanups: (() => unknown)[] = []
 try {
   const browser = await chromium.launch(chromiumOptions())
   cleanups.push(() => browser.close())
-  if (process.argv.includes('--readme')) await takeReadmePicture(browser, PORTS)
-  else await visitLargeCompany(browser)
+  if (!isMeasuring) await renewManual(browser)
+  if (!isManualOnly) await visitLargeCompany(browser)
 } finally {
   for (const cleanup of cleanups.reverse()) await cleanup()
+}
+
+async function renewManual(browser: Browser): Promise<void> {
+  if (!noManualPictures) return takeManualPictures(browser, only)
+  const message = `The manual's pictures cannot be taken here: ${noManualPictures}`
+  if (isManualOnly) throw new Error(message)
+  process.stderr.write(`${message}\n`)
 }
 
 async function visitLargeCompany(browser: Browser): Promise<void> {
@@ -48,9 +60,6 @@ async function visitLargeCompany(browser: Browser): Promise<void> {
   cleanups.push(() => harness.server.close())
   await waitForIndex(harness.url)
   const site = { browser, url: harness.url, nowMs: NOW_MS }
-  const only = process.argv
-    .find(argument => argument.startsWith('--only='))
-    ?.slice('--only='.length)
-  if (process.argv.includes('--measure')) await measure(site)
-  else await takePictures(site, directory, only ?? '')
+  if (isMeasuring) await measure(site)
+  else await takePictures(site, directory, only)
 }

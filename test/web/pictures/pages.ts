@@ -139,7 +139,7 @@ async function freezeTime(context: BrowserContext, nowMs: number): Promise<void>
 export async function open(page: Page, { url }: Site, path: string): Promise<void> {
   const [cidr = '', query] = path.split('?')
   let to = path
-  if (cidr.includes('/')) {
+  if (/\/\d+$/.test(cidr)) {
     const response = await page.request.get(`${url}/api/v1/networks?cidr=${cidr}`)
     const [network] = (await response.json()) as { id: string }[]
     to = `networks/${network?.id}${query === undefined ? '' : `?${query}`}`

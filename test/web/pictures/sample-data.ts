@@ -10,7 +10,7 @@ const USERS = [
 ] as const
 
 /** An API client that is signed in as one user. */
-class ApiUser {
+export class ApiUser {
   readonly #url: string
   readonly #token: string
 
