@@ -1,5 +1,5 @@
 // The script of the manual's search page. It shows the results for `?q=`, and updates them while the user types.
-import { createSearch, type Hit, type Section } from './search.js'
+import { createSearch, type Hit, type Section, termOf } from './search.js'
 
 /** Filled in by bin/manual/build.mjs. */
 declare const MANUAL_SECTIONS: readonly Section[]
@@ -23,10 +23,7 @@ function element<Tag extends keyof HTMLElementTagNameMap>(
 function excerptOf({ section, terms }: Hit): HTMLElement {
   const words = section.text.split(' ')
   const isMatch = (word: string): boolean =>
-    word
-      .toLowerCase()
-      .split(/\p{P}/u)
-      .some(part => terms.includes(part))
+    word.split(/\p{P}/u).some(part => terms.includes(termOf(part) ?? ''))
   const start = Math.max(0, words.findIndex(isMatch) - WORDS_BEFORE_MATCH)
   const end = start + EXCERPT_WORDS
   const shown = words
@@ -44,7 +41,7 @@ function resultOf(hit: Hit): HTMLElement {
 
 function summaryOf(query: string, count: number): string {
   if (query === '') return 'Enter a term, an option or an error code.'
-  if (count === 0) return `Nothing matches “${query}”. Try fewer words.`
+  if (count === 0) return `Nothing matches “${query}”. Try other words.`
   if (count > RESULTS_MAX) return `The best ${RESULTS_MAX} of ${count} results for “${query}”.`
   return `${count} ${count === 1 ? 'result' : 'results'} for “${query}”.`
 }
