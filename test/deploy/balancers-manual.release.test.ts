@@ -1,4 +1,4 @@
-// Runs "Load balancer" of docs/operate/deploy.md as written, after `init` and `join`: with host names, and TLS on both sides.
+// Runs "Load balancer" of docs/operate/load-balancer.md as written, after `init` and `join`: with host names, and TLS on both sides.
 import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -56,7 +56,7 @@ t.test('the balancers of the manual, after init and join', { skip }, async t => 
   const { nodeDirectory, token } = await formCluster(machines)
   // It knows node 1 only from /etc/hosts, and the others only from DNS.
   const front = await machines.add(FRONT, { ipam: FRONT, node1 })
-  await front.run(blockWith('deploy.md', '-CAkey').replaceAll('/etc/ipam', nodeDirectory))
+  await front.run(blockWith('load-balancer.md', '-CAkey').replaceAll('/etc/ipam', nodeDirectory))
   t.match(await front.run('openssl verify -x509_strict -CAfile ca.pem server.pem'), 'OK')
   copyConfigurations(front)
 
@@ -92,7 +92,7 @@ t.test('the balancers of the manual, after init and join', { skip }, async t => 
   })
 
   const stranger = await machines.add(STRANGER, { ipam: STRANGER, node1 })
-  await stranger.run(blockWith('security.md', '-CAkey').replaceAll('node1', 'ipam'))
+  await stranger.run(blockWith('tls.md', '-CAkey').replaceAll('node1', 'ipam'))
   copyConfigurations(stranger)
   for (const balancer of balancers)
     await t.test(`${balancer} refuses the nodes of another CA`, async t => {
@@ -144,7 +144,7 @@ async function install(
 ): Promise<Running> {
   const running = machine.start(`${SERVICES[balancer]}
     systemctl() { if [ $1 = restart ]; then restart; fi; }
-    ${blockWith('deploy.md', `systemctl restart ${balancer}`)}
+    ${blockWith('load-balancer.md', `systemctl restart ${balancer}`)}
     echo; echo 'all lines have run'; sleep infinity`)
   t.teardown(async () => {
     if (!t.passing()) t.comment(running.output())

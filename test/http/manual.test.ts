@@ -22,6 +22,51 @@ t.test('the manual is served while a node is starting, and afterwards', async t 
   }
 })
 
+/** What the messages, alert rules and console of the releases cite. Entries are never removed. */
+const CITED_BY_RELEASES: readonly string[] = [
+  ...['cluster', 'deploy', 'options', 'reference/options'].map(page => `docs/${page}.md`),
+  ...['planning', 'console', 'sites', 'history', 'dns', 'dhcp', 'import', 'discovery'].map(
+    page => `use/${page}.html`,
+  ),
+  ...[
+    'backup.md',
+    'change-secrets.md',
+    'cluster.md#a-node-is-lost',
+    'compose.md',
+    'deploy.md',
+    'disk-space.md',
+    'kubernetes.md',
+    'recover.md',
+    'security.md#a-ca-that-ends',
+    'troubleshooting.md#a-client-gets-no-address',
+    'troubleshooting.md#a-command-meets-a-bug',
+    'troubleshooting.md#a-disk-is-full-or-fails',
+    'troubleshooting.md#a-disk-is-slow',
+    'troubleshooting.md#a-link-between-nodes-is-down',
+    'troubleshooting.md#a-node-is-unreachable-or-behind',
+    'troubleshooting.md#a-node-takes-itself-out',
+    'troubleshooting.md#no-leader',
+    'troubleshooting.md#other-alerts',
+    'troubleshooting.md#requests-get-503',
+    'troubleshooting.md#search-fails',
+    'troubleshooting.md#state-comparisons-do-not-finish',
+    'troubleshooting.md#the-leader-keeps-changing',
+    'upgrade.md#is-a-node-damaged',
+  ].map(page => `docs/operate/${page}`),
+]
+
+t.test('the pages and anchors that a release cites still exist', async t => {
+  const harness = await new Harness(await openGateway(t)).listen()
+  t.teardown(() => harness.server.close())
+  for (const citation of CITED_BY_RELEASES) {
+    const [page, anchor] = citation.split('#')
+    const response = await fetch(`${harness.url}/manual/${page}`)
+    const html = await response.text()
+    const hasAnchor = anchor === undefined || html.includes(` id="${anchor}"`)
+    t.ok(response.ok && hasAnchor, citation)
+  }
+})
+
 t.test('every link in the rendered manual works, and the navigation has every page', async t => {
   const directory = join(projectRoot(), 'dist', 'manual')
   const names = readdirSync(directory, { recursive: true, encoding: 'utf8' })

@@ -207,7 +207,7 @@ export const topics: readonly Topic[] = [
       'import-under-way': 'This node is reading other files. Retry in a moment.',
       'file-empty': 'The file to import is empty.',
       'file-unknown':
-        'The file is in no [known format](../use/import.md#files), or has nothing to import.',
+        'The file is in no [known format](import.md#file-formats), or has nothing to import.',
       'file-not-readable': 'The file is corrupt or truncated.',
       'file-encrypted': 'The workbook is password-protected. Save it without a password.',
       'file-too-large':

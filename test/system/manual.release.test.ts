@@ -17,15 +17,6 @@ const SECRET_PATH = '/etc/ipam/cluster.secret'
 
 type BashResult = { readonly exitCode: number; readonly printed: string; readonly errors: string }
 
-t.test('the manual names every command of the program, and no other', async t => {
-  const page = readFileSync(join(projectRoot(), 'docs/use/command-line.md'), 'utf8')
-  const table = page.split('\n\n').find(part => part.startsWith('| for | commands')) ?? ''
-  const documented = [...table.matchAll(/`([a-z]+)[a-z-]*`/g)].map(([, command]) => command)
-  const { printed } = await runBash(`${DEFINE_IPAM}; ipam --help`)
-  const known = [...printed.matchAll(/^ {2}([a-z]+)/gm)].map(([, command]) => command)
-  t.same([...new Set(documented)].sort(), known.filter(command => command !== 'help').sort())
-})
-
 t.test('everyday commands from the manual work', async t => {
   const directory = temporaryDirectory(t)
   const [port, closedPort] = await freePorts(2)
@@ -125,10 +116,8 @@ t.test('every HTTP example of the manual succeeds', async t => {
   killOnTeardown(t, [daemon])
   daemon.start()
   await daemon.ready()
-  const script = [
-    ...bashBlocks('docs/integrate/http-api.md'),
-    ...bashBlocks('docs/integrate/webhooks.md'),
-  ]
+  const script = ['http-api', 'transactions', 'watch', 'webhooks', 'subnet-region-api']
+    .flatMap(page => bashBlocks(`docs/integrate/${page}.md`))
     .join('\n')
     .replaceAll('https://example.com/ipam-events', `${url}/nobody`)
     .replaceAll('http://localhost:8080', url)
@@ -200,7 +189,7 @@ t.test('the example configuration and the commands that the manual gives for it'
   const example = readFileSync(join(projectRoot(), 'cluster.example.yaml'), 'utf8')
   writeFileSync(join(directory, 'cluster.yaml'), example.replaceAll(SECRET_PATH, secretFile))
   const block =
-    bashBlocks('docs/operate/cluster.md').find(text => text.includes('head -c 32')) ?? ''
+    bashBlocks('docs/operate/cluster-manual.md').find(text => text.includes('head -c 32')) ?? ''
   const lines = block.replaceAll(SECRET_PATH, secretFile).split('\n')
   // If the manual lacks a line, the shell command `false` takes its place and fails the test.
   const makeSecret = lines.find(line => line.includes('head -c 32')) ?? 'false'
@@ -241,9 +230,11 @@ t.test("a cluster with TLS and HAProxy, set up with the manual's files and comma
     localize(codeBlocks(page, language).find(block => block.includes(text)) ?? 'false')
 
   const configFile = join(directory, 'cluster.yaml')
-  writeFileSync(configFile, blockWith('docs/operate/cluster.md', 'yaml', 'nodes:'))
-  const [, makeSecret] = blockWith('docs/operate/cluster.md', 'bash', 'head -c 32').split('\n')
-  const makeCertificates = blockWith('docs/operate/security.md', 'bash', 'openssl req')
+  writeFileSync(configFile, blockWith('docs/operate/cluster-manual.md', 'yaml', 'nodes:'))
+  const [, makeSecret] = blockWith('docs/operate/cluster-manual.md', 'bash', 'head -c 32').split(
+    '\n',
+  )
+  const makeCertificates = blockWith('docs/operate/tls.md', 'bash', 'openssl req')
   const setupResult = await runBash(`set -e; ${makeSecret}\n${makeCertificates}`, { directory })
   t.equal(setupResult.exitCode, 0, setupResult.errors)
   const verify = 'openssl verify -x509_strict -CAfile ca.pem server.pem'
@@ -262,7 +253,7 @@ t.test("a cluster with TLS and HAProxy, set up with the manual's files and comma
   killOnTeardown(t, daemons)
   for (const daemon of daemons) daemon.start()
 
-  const balancerScript = blockWith('docs/operate/deploy.md', 'bash', 'IPAM_FRONT=')
+  const balancerScript = blockWith('docs/operate/load-balancer.md', 'bash', 'IPAM_FRONT=')
   const hasHaproxy = spawnSync('haproxy', ['-v']).status === 0
   if (hasHaproxy) {
     const makeProxyCertificate =

@@ -32,7 +32,7 @@ t.test('the most specific part of the URL selects the page', async t => {
     'settings/webhooks/5': 'integrate/webhooks',
     'networks/net-1': 'use/console',
     'networks/net-1?dhcp': 'use/dhcp',
-    'networks/net-1?range=range-2': 'use/planning',
+    'networks/net-1?range=range-2': 'use/networks',
     'networks/net-1?view=seen': 'use/discovery',
     unknown: 'use/console',
   }

@@ -5,22 +5,27 @@ import { BrowserFixture, noBrowser } from './world.js'
 
 /** The page that must be the first result for each term. */
 const TERMS: { readonly [page: string]: readonly string[] } = {
-  'operate/cluster': ['high availability', 'learner', 'non-voting', 'skew'],
-  'operate/recover': ['disaster recovery', 'network partition', 'split brain'],
-  'operate/upgrade': ['rolling upgrade', 'rollback', 'breaking changes', 'corrupt'],
+  'operate/cluster': ['high availability', 'replacing a node'],
+  'operate/branch-office': ['non-voting'],
+  'operate/recover': ['disaster recovery', 'network partition', 'corrupt'],
+  'operate/split-brain': ['split brain'],
+  'operate/upgrade': ['rolling upgrade', 'rollback', 'breaking changes'],
   'operate/change-secrets': ['rotation'],
   'operate/security': ['at rest', 'reverse proxy', 'terminates'],
-  'operate/deploy': ['CPU'],
+  'operate/sizing': ['CPU'],
   'operate/access': ['RBAC'],
   'operate/single-sign-on': ['SSO', 'MFA'],
   'operate/troubleshooting': ['pool exhaustion'],
-  'use/moving': ['migration', 'cutover'],
-  'use/planning': ['child', 'supernet', 'dual-stack'],
-  'use/dhcp-wires': ['segment', 'ip helper-address'],
-  'use/dns': ['DDNS'],
-  'use/history': ['retention'],
+  'use/migrate-dhcp': ['cutover'],
+  'use/migrate-phpipam': ['phpipam migration', 'moving from phpIPAM'],
+  'use/networks': ['child', 'supernet'],
+  'use/hosts': ['how do I add a host', 'dual-stack'],
+  'use/dhcp-relays': ['segment', 'ip helper-address'],
+  'use/dns-updates': ['DDNS'],
   'use/command-line': ['CLI', 'prompts'],
-  'integrate/http-api': ['REST API', 'pagination', 'atomic', 'optimistic'],
+  'integrate/http-api': ['pagination'],
+  'integrate/transactions': ['atomic', 'optimistic'],
+  'reference/cluster': ['learner'],
 }
 
 t.test('the manual', { skip: noBrowser }, async t => {
@@ -41,11 +46,11 @@ t.test('the manual', { skip: noBrowser }, async t => {
     }
   await field.fill('split brainn')
   await first.click()
-  await page.waitForURL(/operate\/recover\.html/)
+  await page.waitForURL(/operate\/split-brain\.html/)
   t.same(await accessibilityViolations(page), [])
 
   await page.setViewportSize({ width: 360, height: 740 })
-  for (const name of ['index', 'reference/options', ...Object.keys(TERMS)]) {
+  for (const name of ['index', 'reference/options', 'reference/cli', ...Object.keys(TERMS)]) {
     await page.goto(`${manual}/${name}.html`)
     t.equal(
       await page.evaluate('document.documentElement.scrollWidth'),

@@ -7,10 +7,10 @@ export const manualPages: ReadonlyMap<string, string> = new Map([
   ['', CONSOLE_PAGE],
   ['networks', CONSOLE_PAGE],
   ['addresses', CONSOLE_PAGE],
-  ['vlans', 'use/planning'],
+  ['vlans', 'use/vlans'],
   ['sites', 'use/sites'],
   ['overview', CONSOLE_PAGE],
-  ['pools', 'use/planning'],
+  ['pools', 'use/vlans'],
   ['history', 'use/history'],
   ['dns', 'use/dns'],
   ['dhcp', 'use/dhcp'],
@@ -18,18 +18,18 @@ export const manualPages: ReadonlyMap<string, string> = new Map([
   ['cluster', 'operate/cluster'],
   ['confirm-login', 'use/command-line'],
   ['places', CONSOLE_PAGE],
-  ['settings', 'operate/security'],
-  ['settings/users', 'operate/security'],
+  ['settings', 'operate/users'],
+  ['settings/users', 'operate/users'],
   ['settings/teams', 'operate/access'],
   ['settings/grants', 'operate/access'],
-  ['settings/tokens', 'operate/access'],
-  ['settings/tags', 'use/planning'],
-  ['settings/fields', 'use/planning'],
-  ['settings/vrfs', 'use/planning'],
+  ['settings/tokens', 'operate/users'],
+  ['settings/tags', 'use/tags'],
+  ['settings/fields', 'use/tags'],
+  ['settings/vrfs', 'use/vrfs'],
   ['settings/webhooks', 'integrate/webhooks'],
   ['settings/links', 'operate/security'],
-  ['settings/mail', 'operate/monitoring'],
-  ['settings/you', 'operate/security'],
+  ['settings/mail', 'operate/mail'],
+  ['settings/you', 'operate/users'],
 ])
 
 /** @param path the path after /ui/, such as "settings/webhooks/5" */
@@ -37,7 +37,7 @@ export function manualPageOf(path: string, query: URLSearchParams): string {
   const [screen = '', section = ''] = path.split('/')
   if (screen === 'networks') {
     if (query.has('dhcp')) return 'use/dhcp'
-    if (query.has('range')) return 'use/planning'
+    if (query.has('range')) return 'use/networks'
     if (query.get('view') === 'seen') return 'use/discovery'
   }
   return manualPages.get(`${screen}/${section}`) ?? manualPages.get(screen) ?? CONSOLE_PAGE
