@@ -6,6 +6,8 @@ import { gfmHeadingId } from 'marked-gfm-heading-id'
 const INDEX_SOURCE = 'docs/README.md'
 /** Keeps an anchor that released alerts cite after its heading was renamed. Other HTML, except `<br>`, is shown as text. */
 const ANCHOR = /^(<a id="[\w-]+">|<\/a>)+\s*$/
+/** Generated pages begin with a note to contributors. */
+const COMMENT = /^<!--.*-->\n/
 const ENTITIES = { '&amp;': '&', '&lt;': '<', '&gt;': '>', '&quot;': '"', '&#39;': "'" }
 
 /**
@@ -54,7 +56,9 @@ export function renderPage(source, markdown, sources) {
     },
   })
   // Wide tables and code scroll sideways, and need the focus to be scrolled with a keyboard.
-  const html = marked.parse(markdown).replace(/<(table|pre)>/g, '<$1 tabindex="0">')
+  const html = marked
+    .parse(markdown.replace(COMMENT, ''))
+    .replace(/<(table|pre)>/g, '<$1 tabindex="0">')
   const sections = sectionsOf(html)
   return { path, title: sections[0]?.heading ?? source, html, sections }
 }

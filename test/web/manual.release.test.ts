@@ -5,7 +5,7 @@ import { BrowserFixture, noBrowser } from './world.js'
 
 /** The page that must be the first result for each term. */
 const TERMS: { readonly [page: string]: readonly string[] } = {
-  'operate/cluster': ['high availability', 'replacing a node'],
+  'operate/cluster': ['high availability', 'replacing a dead node'],
   'operate/branch-office': ['non-voting'],
   'operate/recover': ['disaster recovery', 'network partition', 'corrupt'],
   'operate/split-brain': ['split brain'],
@@ -26,6 +26,7 @@ const TERMS: { readonly [page: string]: readonly string[] } = {
   'integrate/http-api': ['pagination'],
   'integrate/transactions': ['atomic', 'optimistic'],
   'reference/cluster': ['learner'],
+  'reference/errors': ['too-many-imports'],
 }
 
 t.test('the manual', { skip: noBrowser }, async t => {

@@ -1,5 +1,5 @@
 // The script of the manual's search page. It shows the results for `?q=`, and updates them while the user types.
-import { createSearch, type Hit, type Section, termOf } from './search.js'
+import { createSearch, type Hit, type Section, termOf, wordsOf } from './search.js'
 
 /** Filled in by bin/manual/build.mjs. */
 declare const MANUAL_SECTIONS: readonly Section[]
@@ -23,7 +23,7 @@ function element<Tag extends keyof HTMLElementTagNameMap>(
 function excerptOf({ section, terms }: Hit): HTMLElement {
   const words = section.text.split(' ')
   const isMatch = (word: string): boolean =>
-    word.split(/\p{P}/u).some(part => terms.includes(termOf(part) ?? ''))
+    wordsOf(word).some(part => terms.includes(termOf(part) ?? ''))
   const start = Math.max(0, words.findIndex(isMatch) - WORDS_BEFORE_MATCH)
   const end = start + EXCERPT_WORDS
   const shown = words

@@ -1,5 +1,5 @@
 // Full-text search over the sections of the manual.
-import MiniSearch, { type SearchOptions } from 'minisearch'
+import MiniSearch from 'minisearch'
 import { stemmer } from 'stemmer'
 
 export type Section = {
@@ -19,13 +19,15 @@ const FOLDER_WEIGHTS: ReadonlyMap<string, number> = new Map([
   ['design', 0.1],
   ['project', 0.1],
 ])
+const WORD = /[\p{L}\p{N}]+/gu
+const IDENTIFIER = /[\p{L}\p{N}]+(?:[-_.][\p{L}\p{N}]+)+/gu
 const TYPO_DISTANCE = 0.2
 /** People type questions such as "how do I add a host", in which these words say nothing about the topic. */
 const FILLER_WORDS: ReadonlySet<string> = new Set(
-  'a an the how do does i my our we can to of in on for is are with and'.split(' '),
+  'a an the how do does i my our we can to of in on for is are with and it from their make'.split(
+    ' ',
+  ),
 )
-/** Tried in order, until one finds something: all words, all words with typing errors, and then any word. */
-const ATTEMPTS: readonly SearchOptions[] = [{}, { fuzzy: TYPO_DISTANCE }, { combineWith: 'OR' }]
 
 /** Reduces a word to its stem, so that "replacing nodes" finds "replace a node". */
 export function termOf(word: string): string | null {
@@ -33,29 +35,39 @@ export function termOf(word: string): string | null {
   return FILLER_WORDS.has(lowerCase) ? null : stemmer(lowerCase)
 }
 
+/** The words of a text. An identifier such as `network-in-use` or `raft.election` also counts as one word. */
+export function wordsOf(text: string): string[] {
+  return [...(text.match(WORD) ?? []), ...(text.match(IDENTIFIER) ?? [])]
+}
+
 function weightOf(section: Section | undefined): number {
   const [folder = ''] = section?.url.split('/') ?? []
   return FOLDER_WEIGHTS.get(folder) ?? 1
 }
 
+/** A section needs only one word of the query, because a question rarely uses only the manual's words. More words rank higher. */
 export function createSearch(sections: readonly Section[]): (query: string) => Hit[] {
   const index = new MiniSearch({
     fields: ['page', 'heading', 'text'],
+    tokenize: wordsOf,
     processTerm: termOf,
     searchOptions: {
-      combineWith: 'AND',
       prefix: term => term.length > 2,
-      boost: { heading: 5 },
+      boost: { heading: 3, page: 2 },
       boostDocument: id => weightOf(sections[id]),
     },
   })
   index.addAll(sections.map((section, id) => ({ id, ...section })))
-  return query => {
-    for (const options of ATTEMPTS) {
-      const results = index.search(query, options)
-      if (results.length > 0)
-        return results.map(({ id, terms }) => ({ section: sections[id] as Section, terms }))
-    }
-    return []
-  }
+  const isKnown = (word: string): boolean =>
+    index.search(word, { tokenize: text => [text] }).length > 0
+  // A known identifier is searched only as a whole, because its parts are common words.
+  const wordsOfQuery = (query: string): string[] =>
+    query.split(/\s+/).flatMap(part => {
+      const identifiers = part.match(IDENTIFIER)?.filter(isKnown) ?? []
+      return identifiers.length > 0 ? identifiers : (part.match(WORD) ?? [])
+    })
+  return query =>
+    index
+      .search(query, { tokenize: wordsOfQuery, fuzzy: term => !isKnown(term) && TYPO_DISTANCE })
+      .map(({ id, terms }) => ({ section: sections[id] as Section, terms }))
 }
