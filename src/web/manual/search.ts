@@ -19,6 +19,8 @@ const FOLDER_WEIGHTS: ReadonlyMap<string, number> = new Map([
   ['design', 0.1],
   ['project', 0.1],
 ])
+/** For a heading that has the query's words in their order: "at rest" is not about the REST API. */
+const PHRASE_WEIGHT = 3
 const WORD = /[\p{L}\p{N}]+/gu
 const IDENTIFIER = /[\p{L}\p{N}]+(?:[-_.][\p{L}\p{N}]+)+/gu
 const TYPO_DISTANCE = 0.2
@@ -40,9 +42,10 @@ export function wordsOf(text: string): string[] {
   return [...(text.match(WORD) ?? []), ...(text.match(IDENTIFIER) ?? [])]
 }
 
-function weightOf(section: Section | undefined): number {
-  const [folder = ''] = section?.url.split('/') ?? []
-  return FOLDER_WEIGHTS.get(folder) ?? 1
+function weightOf({ url, heading }: Section, query: string): number {
+  const [folder = ''] = url.split('/')
+  const hasPhrase = query.includes(' ') && heading.toLowerCase().includes(query.toLowerCase())
+  return (FOLDER_WEIGHTS.get(folder) ?? 1) * (hasPhrase ? PHRASE_WEIGHT : 1)
 }
 
 /** A section needs only one word of the query, because a question rarely uses only the manual's words. More words rank higher. */
@@ -54,7 +57,6 @@ export function createSearch(sections: readonly Section[]): (query: string) => H
     searchOptions: {
       prefix: term => term.length > 2,
       boost: { heading: 3, page: 2 },
-      boostDocument: id => weightOf(sections[id]),
     },
   })
   index.addAll(sections.map((section, id) => ({ id, ...section })))
@@ -68,6 +70,10 @@ export function createSearch(sections: readonly Section[]): (query: string) => H
     })
   return query =>
     index
-      .search(query, { tokenize: wordsOfQuery, fuzzy: term => !isKnown(term) && TYPO_DISTANCE })
+      .search(query, {
+        tokenize: wordsOfQuery,
+        boostDocument: id => weightOf(sections[id] as Section, query),
+        fuzzy: term => !isKnown(term) && TYPO_DISTANCE,
+      })
       .map(({ id, terms }) => ({ section: sections[id] as Section, terms }))
 }
