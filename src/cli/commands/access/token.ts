@@ -6,7 +6,7 @@ import { timeInDays } from '../../cluster-time.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { CommandError, exitCodes } from '../../errors.js'
 import { named } from '../../named-argument.js'
-import { type Column, show, showList } from '../../output/output.js'
+import { type Column, isHumanReadable, show, showList } from '../../output/output.js'
 import { commaSeparated, wholeNumber } from '../../parse.js'
 import { levelOption, parseScope, SCOPE_HELP, scopeText } from './scopes.js'
 import { createToken, listTokens, revokeToken, signIn, type Token } from './tokens-api.js'
@@ -70,6 +70,10 @@ function createCommand(io: ProcessIo): Command {
     }
     const answer = await createToken(client, body).catch(withHint)
     await show(output, answer, token => token.token)
+    // Scripts capture standard output as the token, so the id goes to standard error.
+    const id = answer.token_id
+    if (isHumanReadable(output))
+      io.stderr(`Token ${id} created; to revoke it: ipam token revoke ${id}\n`)
   })
 }
 

@@ -157,8 +157,12 @@ function offCommand(io: ProcessIo): Command {
     const preview = async () => ({ answer: { deleted: scope }, lines })
     const request = { method: 'DELETE', path, params } as const
     if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
-    await client.call(request)
-    await show(output, { deleted: params.id }, () => `DHCP is off for ${scope.cidr}; ${leases}.`)
+    const { revision } = await client.callWithHeaders(request)
+    const result = [
+      `DHCP is off for ${scope.cidr}, and its settings were deleted; ${leases}.`,
+      `To restore the settings: ipam undo ${revision}`,
+    ]
+    await show(output, { deleted: params.id }, () => result.join('\n'))
   })
 }
 

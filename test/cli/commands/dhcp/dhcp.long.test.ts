@@ -91,9 +91,15 @@ t.test('one command starts a scope, and later ones change only what they name', 
       0,
       /2 leases will run out, counting 1 static client.\nNothing was changed/,
     ],
-    ['dhcp off net-1', 0, /DHCP is off for 10.0.0.0\/24/],
+  ])
+  const off = await ipam(['dhcp', 'off', 'net-1'], { IPAM_SERVER: harness.url })
+  t.match(off, { code: 0, out: /DHCP is off for 10.0.0.0\/24, and its settings were deleted/ })
+  const [, undo = 'no hint'] = /To restore the settings: ipam (undo \d+)/.exec(off.out) ?? []
+  await check([
     ['dhcp enable net-1', 1, /no DHCP settings.*ipam dhcp set/],
     ['dhcp leases net-1', 0, /^IP.*\n10.0.0.101.*\n$/],
+    [undo, 0, /^/],
+    ['dhcp show net-1', 0, /10.0.0.220.*90m.*10.0.0.53/s],
   ])
 })
 
