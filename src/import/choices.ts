@@ -37,6 +37,8 @@ export type Choices = {
   readonly clearEmpty: boolean
   /** Whether the cluster stores DHCP settings of any length in a network's custom fields. */
   readonly hasLongSettings: boolean
+  /** The name of the source that the import is a run of. */
+  readonly source: string | null
   /** The time against which leases and expiry dates are checked. */
   readonly nowMs: number
 }
@@ -54,5 +56,6 @@ export const noChoices: Choices = {
   oldServer: [],
   clearEmpty: false,
   hasLongSettings: true,
+  source: null,
   nowMs: 0,
 }

@@ -13,6 +13,7 @@ export {
 export { type Spans, sentenceFrom, spansOf } from './clauses/spans.js'
 export type { Unread } from './completeness/unread-addresses.js'
 export { routesIn } from './formats/dhcp/option-values.js'
+export { formatFamilyOf, type Listing } from './listing.js'
 export { type Loss, lossKinds } from './loss.js'
 export { readOldServer } from './old-server.js'
 export { type ListPiece, packList, unpackList } from './packed-list.js'
@@ -40,6 +41,7 @@ export {
   type RowResult,
   results,
 } from './plan/types.js'
+export type { NamedFile } from './read-files.js'
 export { type PackedDhcp, readInProcess } from './read-in-process.js'
 export { FileRefused } from './refusal.js'
 export type { AddressItem } from './rows.js'

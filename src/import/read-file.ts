@@ -7,15 +7,17 @@ import type { Unread } from './completeness/unread-addresses.js'
 import { unsupportedFileTypes, workbookKindOf } from './file-signatures.js'
 import { keaConfig } from './formats/dhcp/kea/kea-config.js'
 import { dnsmasqLeases } from './formats/dnsmasq-leases.js'
+import type { TextFormat } from './formats/format.js'
 import { commentsOf, tableFormats, textFormatOf } from './formats/formats.js'
 import { isOwnTable, ownJson, ownTable, readOwnTables } from './formats/ipam-export.js'
 import { readOwnText } from './formats/ipam-export-text.js'
-import { notePartialList } from './formats/json.js'
+import { pagingKeyOf } from './formats/json.js'
 import { notRead, refuseOtherKind } from './formats/unsupported-formats.js'
 import { JoinedText } from './joined-text.js'
 import { OTHER_ROWS_MAX } from './limits.js'
+import type { Listing } from './listing.js'
 import { NameList } from './name-list.js'
-import { FileRefused, RowRefused } from './refusal.js'
+import { EmptyList, FileRefused, RowRefused } from './refusal.js'
 import { RowEmitter } from './row-emitter.js'
 import type { ParsedRow } from './rows.js'
 import type { FileColumn } from './tables/file-columns.js'
@@ -30,6 +32,8 @@ const XML = /^\s*(?:<\?xml|<[\w:-]+(?: [^<>]*)?>\s*<\w)/
 const MARKDOWN_RULE = /--:? ?\|/
 /** What these list beside their rows is a former lease, or has not answered. */
 const KINDS_WITHOUT_MENTIONS = /-leases$|^nmap/
+/** These are recognized by their structure, even if they have no entries. */
+const LIST_KINDS = /-leases$|^aws$/
 
 /** What was found out about a file while reading it. */
 export type FileMetadata = {
@@ -45,6 +49,7 @@ export type FileMetadata = {
   readonly unread: Unread
   /** The addresses that stand somewhere in it, and that no row asks for. */
   readonly mentioned: readonly Mentioned[]
+  readonly listing: Listing
   readonly dhcp?: NonNullable<RowEmitter['dhcp']>
 }
 
@@ -53,6 +58,8 @@ export type References = {
   /** The form's field of that name. */
   readonly included?: Buffer
   readonly addressesOf?: WantedNames['addressesOf']
+  /** Replaces the format of its kind, so that the file is read as a part of a larger listing. */
+  readonly cloudFormat?: TextFormat | undefined
 }
 
 /**
@@ -66,15 +73,25 @@ export function readFile(
   choices: Choices,
   onRow: (row: ParsedRow) => void,
   release: () => void = () => {},
-  { included, addressesOf }: References = {},
+  references: References = {},
 ): FileMetadata {
-  if (bytes.length === 0) return readEmpty(new RowEmitter(choices, onRow))
+  return readInto(bytes, new RowEmitter(choices, onRow), release, references)
+}
+
+/** As `readFile`, for a caller that needs the emitter. @throws FileRefused */
+export function readInto(
+  bytes: Buffer,
+  rows: RowEmitter,
+  release: () => void,
+  { included, addressesOf, cloudFormat }: References,
+): FileMetadata {
+  const { choices } = rows
+  if (bytes.length === 0) return readEmpty(rows)
   const unsupported = unsupportedFileTypes.find(({ start }) =>
     bytes.subarray(0, 16).includes(start),
   )
   if (unsupported !== undefined)
     throw new FileRefused('file-unknown', `This is ${unsupported.name}, whatever its name says.`)
-  const rows = new RowEmitter(choices, onRow)
   // What a corrected row said before is not missed.
   for (const { sheet, row } of choices.cells) {
     rows.accounts.settle(sheet, row)
@@ -97,15 +114,16 @@ export function readFile(
   noteGuessedEncoding(text, rows)
   const read = (whole: string): FileMetadata => {
     if (addressesOf !== undefined) rows.addressesOf = name => addressesOf(name, whole)
-    return buildMetadata(readText(whole, rows), text.encoding, rows)
+    return buildMetadata(readText(whole, rows, cloudFormat), text.encoding, rows)
   }
   const expanded = included?.length ? withIncludes(text.text, included, choices.encoding) : null
   return expanded === null ? read(text.text) : readWithIncludes(expanded, rows, read)
 }
 
-/** dnsmasq's lease file is empty if it has no leases. @throws FileRefused unless leases were asked for */
+/** dnsmasq's lease file is empty if it has no leases. @throws FileRefused unless leases were asked for, without a source */
 function readEmpty(rows: RowEmitter): FileMetadata {
-  if (!rows.choices.leases) throw new FileRefused('file-empty', 'The file is empty.')
+  const { leases, source } = rows.choices
+  if (!leases || source !== null) throw new FileRefused('file-empty', 'The file is empty.')
   return buildMetadata(dnsmasqLeases.kind, null, rows)
 }
 
@@ -163,8 +181,8 @@ function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter
   if (leftOut.length > 0 && rows.count > 0)
     notes.push([clause('row-columns-left-out', { names: leftOut.join(', ') })])
   const hasNoLeases = kind.endsWith('-leases') && rows.count + accounts.unread.count === 0
-  if (hasNoLeases) notes.push([clause('row-no-leases')])
-  else requireRows(rows)
+  if (hasNoLeases && rows.choices.source === null) notes.push([clause('row-no-leases')])
+  else requireRows(kind, rows)
   for (const list of [
     columns.partlyLeftOut,
     rows.unreadTitles,
@@ -183,30 +201,46 @@ function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter
   if (hasMentions && rows.mentions.isCut)
     notes.push([clause('row-too-many-mentions', { max: OTHER_ROWS_MAX })])
   const found = { unread: accounts.unread, mentioned: hasMentions ? rows.mentions.all : [] }
-  return { kind, encoding, notes, columns: columns.shown, ...found, ...dhcp }
+  return {
+    kind,
+    encoding,
+    notes,
+    columns: columns.shown,
+    listing: rows.listing.all,
+    ...found,
+    ...dhcp,
+  }
 }
 
 /** @throws FileRefused if the file yielded no rows */
-function requireRows({ count, notes, accounts, mayNeedOrigin }: RowEmitter): void {
+function requireRows(kind: string, rows: RowEmitter): void {
+  const { count, notes, accounts, columns, mayNeedOrigin } = rows
   if (count > 0) return
   const [first] = accounts.unread.lines
   const unread = first === undefined ? [] : [`The first line that was not read: ${first.text}`]
   const why =
     [...notes.slice(-1).map(english), ...unread].join(' ') || 'There are only headers in it.'
+  const message = `Nothing in the file can be imported. ${why}`
+  // An error message in place of a listing has no rows either, but it has no known columns.
+  const isList = columns.all.length > 0 || LIST_KINDS.test(kind)
+  if (isList && accounts.unread.count === 0) throw new EmptyList(rows.choices, message)
   const field = mayNeedOrigin ? 'origin' : undefined
-  throw new FileRefused('file-unknown', `Nothing in the file can be imported. ${why}`, field)
+  throw new FileRefused('file-unknown', message, field)
 }
 
 /** @returns the name of the detected format */
-function readText(text: string, rows: RowEmitter): string {
+function readText(text: string, rows: RowEmitter, cloudFormat?: TextFormat): string {
   const isMarkdown = MARKDOWN_RULE.test(text)
   if (!isMarkdown) refuseOtherKind(text)
   const format = textFormatOf(text)
   if (format !== undefined) {
-    format.read(text, rows)
+    const pagingKey = format === ownJson ? null : pagingKeyOf(text)
+    rows.listing.isPaginated = pagingKey !== null
+    const reader = format.kind === cloudFormat?.kind ? cloudFormat : format
+    reader.read(text, rows)
     rows.accounts.checkText(text, commentsOf(format, text))
     if (format === ownJson) return format.kind
-    notePartialList(text, rows)
+    if (pagingKey !== null) rows.notes.push([clause('row-one-page', { key: pagingKey })])
     if (!KINDS_WITHOUT_MENTIONS.test(format.kind)) rows.mentions.scanText(text)
     return format.kind
   }

@@ -8,6 +8,7 @@ import { OTHER_ROWS_HEAP_SHARE, READING_CAPS } from './limits.js'
 import { type ListPiece, unpackList } from './packed-list.js'
 import { PackedRows, type RowBatch } from './packed-rows.js'
 import type { FileMetadata } from './read-file.js'
+import type { NamedFile } from './read-files.js'
 import type { ReadAnswer, ReadQuestion, ReadWork } from './read-worker.js'
 import { FileRefused } from './refusal.js'
 import type { FoundNames, NameQuestion } from './wanted-names.js'
@@ -28,27 +29,30 @@ type ReadOptions = {
   readonly lookUp?: (question: NameQuestion) => Promise<FoundNames>
 }
 
-/** @param bytes are taken over, and may be empty afterwards @throws FileRefused, the signal's reason, or an internal Error */
+/**
+ * @param content one file or several. Their bytes are taken over, and may be empty afterwards
+ * @throws FileRefused, the signal's reason, or an internal Error
+ */
 export async function readInProcess(
-  bytes: Uint8Array,
+  content: Uint8Array | readonly NamedFile[],
   choices: Choices,
   signal: AbortSignal,
   { caps = READING_CAPS, included = new Uint8Array(), lookUp }: ReadOptions = {},
 ): Promise<ReadFile> {
   const otherCharactersMax = getHeapStatistics().heap_size_limit * OTHER_ROWS_HEAP_SHARE
+  const files = content instanceof Uint8Array ? [{ name: '', bytes: content }] : content
   const work: ReadWork = {
-    fileBytes: bytes.length,
+    files: files.map(({ name, bytes }) => ({ name, length: bytes.length })),
     includedBytes: included.length,
     choices,
     otherCharactersMax,
   }
   const reader = new CappedProcess<ReadQuestion, ReadAnswer>(ENTRY, work, caps, signal)
   try {
-    const parts = { file: bytes, included }
-    for (const part of ['file', 'included'] as const)
-      for (let at = 0; at < parts[part].length; at += PIECE_BYTES)
-        await reader.ask({ part, at, piece: parts[part].subarray(at, at + PIECE_BYTES) })
-    releaseBytes(bytes)
+    for (const [part, { bytes }] of [...files, { bytes: included }].entries())
+      for (let at = 0; at < bytes.length; at += PIECE_BYTES)
+        await reader.ask({ part, at, piece: bytes.subarray(at, at + PIECE_BYTES) })
+    for (const { bytes } of files) releaseBytes(bytes)
     const batches: RowBatch[] = []
     const dhcp: PackedDhcp = { networks: [], losses: [] }
     const mentioned: Mentioned[] = []

@@ -1,4 +1,4 @@
-// Parses one file, in a child process. The file arrives in pieces, and its rows go back in pieces.
+// Parses the files of an import, in a child process. They arrive in pieces, and their rows go back in pieces.
 
 import { parentPort, workerData } from 'node:worker_threads'
 import { EXPANDED_BYTES_MAX, PIECE_BYTES, releaseBytes } from '../lib/index.js'
@@ -8,20 +8,24 @@ import { METADATA_BYTES_MAX } from './limits.js'
 import { type ListPiece, packList } from './packed-list.js'
 import { type RowBatch, RowPacker } from './packed-rows.js'
 import { type FileMetadata, readFile } from './read-file.js'
+import { type NamedFile, readFiles } from './read-files.js'
 import { type FileFault, FileRefused, tooLarge } from './refusal.js'
 import { type FoundNames, type NameQuestion, WantedNames } from './wanted-names.js'
 
 export type ReadWork = {
-  readonly fileBytes: number
+  readonly files: readonly { readonly name: string; readonly length: number }[]
   readonly includedBytes: number
   /** The user's choices for interpreting an ambiguous file. */
   readonly choices: Choices
   /** See `RowPacker`. */
   readonly otherCharactersMax: number
 }
-/** First the pieces of the file; then `next`, until the answer is `done` or `refused`. `found` follows `names`. */
+/**
+ * First the pieces of each file and then of the includes, numbered by `part`; then `next`, until the answer is `done`
+ * or `refused`. `found` follows `names`.
+ */
 export type ReadQuestion =
-  | { readonly part: 'file' | 'included'; readonly at: number; readonly piece: Uint8Array }
+  | { readonly part: number; readonly at: number; readonly piece: Uint8Array }
   | { readonly found: FoundNames }
   | 'next'
 export type ReadAnswer =
@@ -47,12 +51,13 @@ const MESSAGE_CHARACTERS_MAX = 2000
 /** A name that is found may make a reader ask for the next. */
 const LOOKUPS_MAX = 8
 
-const { fileBytes, includedBytes, choices, otherCharactersMax } = workerData as ReadWork
-const file = Buffer.alloc(fileBytes)
+const { files: sizes, includedBytes, choices, otherCharactersMax } = workerData as ReadWork
+const files = sizes.map(({ name, length }) => ({ name, bytes: Buffer.alloc(length) }))
+const { bytes: file } = files[0] as NamedFile
 const included = Buffer.alloc(includedBytes)
 const wanted = new WantedNames()
 /** A larger file gives its memory back early, and so is read only once. */
-const isKept = fileBytes <= EXPANDED_BYTES_MAX
+const isKept = file.length <= EXPANDED_BYTES_MAX
 
 type Reading = FileMetadata & { readonly packer: RowPacker }
 
@@ -61,6 +66,7 @@ function readOnce(): Reading | FileRefused {
   const release = () => isKept || releaseBytes(file)
   const references = { included, addressesOf: wanted.addressesOf }
   try {
+    if (files.length > 1) return { packer, ...readFiles(files, choices, packer.add) }
     return { packer, ...readFile(file, choices, packer.add, release, references) }
   } catch (error) {
     if (error instanceof FileRefused) return error
@@ -115,7 +121,7 @@ function* inPieces(all: readonly RowBatch[]): Generator<ReadAnswer> {
 
 function receive(question: Exclude<ReadQuestion, 'next'>): ReadAnswer {
   if ('found' in question) wanted.learn(question.found)
-  else (question.part === 'file' ? file : included).set(question.piece, question.at)
+  else (files[question.part]?.bytes ?? included).set(question.piece, question.at)
   return { type: 'received' }
 }
 

@@ -1,4 +1,5 @@
 // The error for a file that cannot be imported at all, with a user-facing message.
+import type { Choices } from './choices.js'
 
 export type FileFault =
   | 'file-empty'
@@ -31,6 +32,13 @@ export class RowRefused extends FileRefused {
     readonly rest: string,
   ) {
     super(reason, rowName(row) + rest)
+  }
+}
+
+/** A well-formed list without entries. Clients of imports without a source rely on the code `file-unknown`. */
+export class EmptyList extends FileRefused {
+  constructor({ source }: Pick<Choices, 'source'>, message: string) {
+    super(source === null ? 'file-unknown' : 'file-empty', message)
   }
 }
 

@@ -6,6 +6,7 @@ import { type Clause, clause, type Sentence, uncoded } from './clauses/clause.js
 import { FileMentions } from './completeness/mentioned.js'
 import { Accounts } from './completeness/unread-addresses.js'
 import { OTHER_ROWS_MAX, ROWS_MAX } from './limits.js'
+import { ListingFacts } from './listing.js'
 import type { Loss } from './loss.js'
 import { NameList } from './name-list.js'
 import { rowName, tooLarge } from './refusal.js'
@@ -27,11 +28,23 @@ const NOTES_MAX = 100
 /** The reason given for skipping a lease when lease import is off. */
 const LEASES_OFF_REASON = [clause('row-lease'), clause('row-leases-off')]
 
+/** Enforces the limits on rows, which apply to all files of an import together. */
+export class RowCount {
+  #count = 0
+  /** Counts the items other than single addresses. They are limited separately. */
+  #otherCount = 0
+
+  /** @throws FileRefused */
+  add(row: ParsedRow): void {
+    if (++this.#count > ROWS_MAX) throw tooLarge(`has more than ${ROWS_MAX} entries`)
+    if ('item' in row && !('ip' in row.item) && ++this.#otherCount > OTHER_ROWS_MAX)
+      throw tooLarge(`has more than ${OTHER_ROWS_MAX} networks, ranges and numbers`)
+  }
+}
+
 /** Emits the rows of one file. Values from every format are cleaned and truncated here to fit the stored fields. */
 export class RowEmitter {
   count = 0
-  /** Counts the items other than single addresses. They are limited separately. */
-  #otherCount = 0
   /** Notes about the file as a whole. */
   readonly notes: Sentence[] = []
   /** Whether a zone's name is unknown or guessed. */
@@ -44,6 +57,7 @@ export class RowEmitter {
   nameOfRow: (row: number) => string = rowName
   readonly columns = new FileColumns()
   readonly accounts = new Accounts()
+  readonly listing = new ListingFacts()
   readonly mentions = new FileMentions()
   /** Of formats other than plain tables: the keys and columns that have a value and are not read. */
   readonly unreadKeys = new NameList('row-fields-left-out')
@@ -60,6 +74,7 @@ export class RowEmitter {
   constructor(
     readonly choices: Choices,
     public take: (row: ParsedRow) => void,
+    private readonly total: RowCount = new RowCount(),
   ) {}
 
   network(
@@ -174,9 +189,9 @@ export class RowEmitter {
   }
 
   #push(row: ParsedRow): void {
-    if (++this.count > ROWS_MAX) throw tooLarge(`has more than ${ROWS_MAX} entries`)
-    if ('item' in row && !('ip' in row.item) && ++this.#otherCount > OTHER_ROWS_MAX)
-      throw tooLarge(`has more than ${OTHER_ROWS_MAX} networks, ranges and numbers`)
+    this.count++
+    this.total.add(row)
+    this.listing.enter(row)
     row.cells = this.cellsOf(row.row)
     this.accounts.enter(row, this.columns.all)
     this.mentions.enter(row, this.isExact)

@@ -85,6 +85,8 @@ export type VlanReference = {
   /** The sites that it may be at, with null for none. Absent: any. */
   readonly sites?: readonly (string | null)[]
 }
+/** What a network of a cloud listing is. `vpc` identifies its VPC or VNet, and is null if the listing names none. */
+export type CloudPlace = { readonly kind: 'vpc' | 'subnet'; readonly vpc: string | null }
 /** A null `vrf` means the default VRF. */
 export type NetworkItem = {
   readonly type: 'network'
@@ -98,8 +100,9 @@ export type NetworkItem = {
   readonly location: string | null
   /** How long a released address is held before reuse. */
   readonly holdHours?: number | null
-  /** Set only in cloud listings: the VRF for its VPC or VNet if that needs its own, or null if the file names none. */
+  /** Set only in cloud listings without a source: the VRF for its VPC or VNet if that needs its own, or null if the file names none. */
   readonly cloudVrf?: string | null
+  readonly cloud?: CloudPlace
   readonly tags: readonly string[]
   readonly customFields: Fields
 } & Held &
@@ -223,6 +226,8 @@ export type ReservationItem = {
   /** Defaults to the importing user. */
   readonly holder?: string | null
   readonly details?: ReservationDetails
+  /** The cloud keeps this address of a subnet for itself. */
+  readonly keptByCloud?: true
 } & Labelled &
   Compared &
   OnNetwork &

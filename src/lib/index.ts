@@ -133,7 +133,7 @@ export { type ExportFormat, exportFormats } from './export-formats.js'
 export { type Failure, isFailure } from './failure.js'
 export { FastHistogram, type HistogramSeries } from './fast-histogram.js'
 export { foldCase } from './fold-case.js'
-export { IMPORT_BYTES_MAX } from './import-size.js'
+export { IMPORT_BYTES_MAX, IMPORT_FILES_MAX } from './import-size.js'
 export {
   EXPANDED_BYTES_MAX,
   expandIncludes,

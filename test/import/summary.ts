@@ -7,7 +7,7 @@ import { parseImportFile } from './read.js'
 
 export type Example = readonly [name: string, file: string, rows: readonly string[]]
 
-/** What `nameFrom` does is tested with the plans of whole sites, and `cloudVrf` with those of cloud listings. */
+/** What `nameFrom` does is tested with the plans of whole sites, and the marks of clouds with cloud listings. */
 const unlistedFields = new Set([
   'type',
   'ip',
@@ -18,6 +18,8 @@ const unlistedFields = new Set([
   'hasZoneMask',
   'nameFrom',
   'cloudVrf',
+  'cloud',
+  'keptByCloud',
 ])
 
 export function summarizeRows(file: string | Buffer, choices: Partial<Choices> = {}): string[] {

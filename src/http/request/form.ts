@@ -1,5 +1,6 @@
 // Reads a multipart/form-data body. Node's parser copies and examines every byte in one go, which blocks the node for
 // seconds with a large file. So the contents are cut out first, and it gets only the headers of the parts.
+import { IMPORT_FILES_MAX } from '../../lib/index.js'
 import { ApiError } from '../answer/api-error.js'
 
 export type FormPart = {
@@ -9,6 +10,7 @@ export type FormPart = {
   readonly content: Buffer
 }
 
+/** This does not count the first IMPORT_FILES_MAX files. */
 const PARTS_MAX = 16
 const HEAD_BYTES_MAX = 16 << 10
 const HEAD_END = '\r\n\r\n'
@@ -45,8 +47,13 @@ function splitParts(body: Buffer, delimiter: string): RawPart[] {
   const first = body.indexOf(delimiter)
   if (first < 0) throw damaged()
   for (let from = first + delimiter.length; body.toString('latin1', from, from + 2) !== '--'; ) {
-    if (parts.length === PARTS_MAX)
-      throw new ApiError(400, 'malformed-form', `The form has more than ${PARTS_MAX} parts.`)
+    const fileCount = parts.filter(({ head }) => /\bfilename\*?=/i.test(head)).length
+    if (parts.length - Math.min(fileCount, IMPORT_FILES_MAX) === PARTS_MAX)
+      throw new ApiError(
+        400,
+        'malformed-form',
+        `The form has more than ${PARTS_MAX} parts, apart from up to ${IMPORT_FILES_MAX} files.`,
+      )
     const to = body.indexOf(`\r\n${delimiter}`, from)
     const headBytes = body.subarray(from, from + HEAD_BYTES_MAX).indexOf(HEAD_END)
     if (headBytes < 0 || to < from + headBytes) throw damaged()

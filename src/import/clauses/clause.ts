@@ -29,6 +29,7 @@ const leadIns: ReadonlySet<string | null> = new Set<ClauseCode>([
   'row-exists',
   'row-stays',
   'row-cannot-keep',
+  'row-in-files',
   'row-network-impossible',
 ])
 

@@ -29,6 +29,7 @@ export const noteTemplates = {
   'row-old-server-unused':
     "The old server's addresses (--old-server) are not used: only a dnsmasq file needs them.",
   'row-files-read': 'Included files that were read: {names}.',
+  'row-in-files': 'In {names}:',
   'row-one-page':
     "The file is only one page of a longer list, as its '{key}' shows: import the other pages too.",
   'row-networks-guessed':

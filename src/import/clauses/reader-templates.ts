@@ -45,6 +45,7 @@ export const readerTemplates = {
   'row-bad-gateway': "the gateway '{text}' is not an address in {cidr}",
   'row-no-fixed-address': 'it has no fixed address',
   'row-special': 'it is a loopback, link-local or other special address',
+  'row-default-vpc': 'default VPC',
   'row-lease': 'a DHCP lease',
   'row-leases-off': 'leases are imported only on request',
   'row-lease-expired': 'a lease that has expired',

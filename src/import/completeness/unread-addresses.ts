@@ -26,7 +26,7 @@ type ReadTable = {
   readonly titles: readonly string[]
 }
 
-const LINES_MAX = 100
+export const UNREAD_LINES_MAX = 100
 const SERVERS_MAX = 20
 /** How much of a line is quoted before an address, and in all. A longer line may be reported several times. */
 const [LEAD_CHARACTERS, EXCERPT_CHARACTERS] = [50, 120]
@@ -120,7 +120,7 @@ export class Accounts {
   }
 
   report({ row, sheet, text }: UnreadLine): void {
-    if (++this.#count > LINES_MAX || this.#bytes > METADATA_BYTES_MAX / 3) return
+    if (++this.#count > UNREAD_LINES_MAX || this.#bytes > METADATA_BYTES_MAX / 3) return
     const excerpt = text.slice(0, EXCERPT_CHARACTERS).replace(/[\s\p{Cc}\p{Cs}]+/gu, ' ')
     this.#lines.push({ row, sheet: sheet && excerptOf(sheet), text: excerpt.trim() })
     this.#bytes += Buffer.byteLength(JSON.stringify(this.#lines.at(-1)))

@@ -1,14 +1,17 @@
 // Reads the JSON output of `aws ec2 describe-subnets`, `describe-vpcs` and `get-ipam-resource-cidrs`.
 
-import { uncoded } from '../clauses/clause.js'
+import { excerptOf } from '../cells/field-limits.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import type { RowEmitter } from '../row-emitter.js'
+import type { CloudPlace } from '../rows.js'
 import type { TextFormat } from './format.js'
 import { json } from './json.js'
-import { objectsIn, otherKeys, parseJson, stringsIn } from './json-values.js'
+import { objectsIn, otherKeys, parseJson, stringIn, stringsIn } from './json-values.js'
 import { addNetwork, reserveForCloud } from './scopes.js'
 
-type Tag = { readonly Key?: string; readonly Value?: string }
 type Resource = { readonly [name: string]: unknown }
+/** What all files of a listing say about its VPCs. */
+type Vpcs = { readonly areSeveral: boolean; readonly defaults: ReadonlySet<string> }
 
 const SUBNETS = 'Subnets'
 const VPCS = 'Vpcs'
@@ -21,11 +24,52 @@ export const awsSubnets: TextFormat = {
   recognizes: text =>
     json.recognizes(text) && new RegExp(`"(?:${SUBNETS}|${VPCS}|${CIDRS})"\\s*:\\s*\\[`).test(text),
   read(text, rows) {
-    const output = parseJson(text) as Resource
-    const subnets = [VPCS, SUBNETS, CIDRS].flatMap(list => objectsIn(output[list]))
-    const vpcs = new Set(subnets.map(vpcOf))
-    for (const [at, subnet] of subnets.entries()) readSubnet(subnet, at + 1, vpcs.size > 1, rows)
+    const output = parseJson(text)
+    readOutput(output, vpcsIn([output]), rows)
   },
+  forListing(outputs) {
+    const vpcs = vpcsIn(outputs)
+    return (text, rows) => readOutput(parseJson(text), vpcs, rows)
+  },
+}
+
+/** A file may have the outputs of several commands, one after the other. */
+function resourcesIn(output: unknown): Resource[] {
+  return [VPCS, SUBNETS, CIDRS].flatMap(list =>
+    objectsIn(output).flatMap(one => objectsIn(one[list])),
+  )
+}
+
+function vpcsIn(outputs: readonly unknown[]): Vpcs {
+  const resources = outputs.flatMap(resourcesIn)
+  const defaults = resources.filter(isMarkedDefault).flatMap(one => vpcOf(one) ?? [])
+  return { areSeveral: new Set(resources.map(vpcOf)).size > 1, defaults: new Set(defaults) }
+}
+
+/** Only a default VPC has default subnets, so these reveal it in a listing of subnets alone. */
+function isMarkedDefault({ IsDefault, DefaultForAz }: Resource): boolean {
+  return IsDefault === true || DefaultForAz === true
+}
+
+function readOutput(output: unknown, vpcs: Vpcs, rows: RowEmitter): void {
+  for (const [at, resource] of resourcesIn(output).entries()) {
+    rows.listing.addAccount(stringIn(resource.OwnerId ?? resource.ResourceOwnerId))
+    const isDefault = isMarkedDefault(resource) || vpcs.defaults.has(vpcOf(resource) ?? '')
+    // All default VPCs have the same CIDR, and a source puts all networks into one VRF.
+    if (isDefault && rows.choices.source !== null) leaveOutDefault(resource, at + 1, rows)
+    else readSubnet(resource, at + 1, vpcs.areSeveral, rows)
+  }
+}
+
+function leaveOutDefault(resource: Resource, row: number, rows: RowEmitter): void {
+  for (const cidr of cidrsOf(resource))
+    rows.leaveOut(row, 'network', excerptOf(cidr), clause('row-default-vpc'))
+  ignoreAddressesIn(resource, rows)
+}
+
+/** Former CIDRs and addresses in tags are no networks of the listing, so they must not count as unread. */
+function ignoreAddressesIn(resource: Resource, rows: RowEmitter): void {
+  rows.irrelevant(JSON.stringify(resource))
 }
 
 /** Reads a subnet, VPC or IPAM resource. VPCs may overlap, so each gets its own VRF if there are several. */
@@ -41,13 +85,16 @@ function readSubnet(
     return
   }
   for (const key of otherKeys(subnet, READ_KEYS)) rows.unreadKeys.add(key)
-  const awsTags = (subnet.Tags ?? subnet.ResourceTags ?? []) as Tag[]
+  const awsTags = objectsIn(subnet.Tags ?? subnet.ResourceTags)
   const name = awsTags.find(({ Key }) => Key === 'Name')?.Value ?? subnet.ResourceName ?? null
   const id = subnet.SubnetId ?? subnet.ResourceId
   const vpc = vpcOf(subnet)
+  const kind = kindOf(subnet)
+  const hasSource = rows.choices.source !== null
   const fields = {
-    vrf: hasSeveralVpcs ? vpc : null,
-    cloudVrf: vpc,
+    vrf: hasSeveralVpcs && !hasSource ? vpc : null,
+    ...(!hasSource && { cloudVrf: vpc }),
+    ...(kind !== null && { cloud: { kind, vpc } }),
     description: name === null ? null : String(name),
     location: String(subnet.AvailabilityZone ?? subnet.ResourceRegion ?? '') || null,
     tags: awsTags.filter(({ Key }) => Key !== 'Name').map(({ Key, Value }) => `${Key}=${Value}`),
@@ -57,10 +104,16 @@ function readSubnet(
     },
   }
   for (const cidr of cidrs) addNetwork(row, cidr, fields, rows)
-  if (subnet.SubnetId === undefined && subnet.ResourceType !== 'subnet' && !subnet.AvailabilityZone)
-    return
+  if (hasSource) ignoreAddressesIn(subnet, rows)
+  if (kind !== 'subnet') return
   for (const cidr of cidrs)
     reserveForCloud(row, cidr, { vrf: fields.vrf, description: 'Reserved by AWS' }, rows)
+}
+
+/** @returns null for another resource that AWS IPAM lists, such as an Elastic IP address */
+function kindOf({ SubnetId, ResourceType, AvailabilityZone }: Resource): CloudPlace['kind'] | null {
+  if (SubnetId !== undefined || ResourceType === 'subnet' || AvailabilityZone) return 'subnet'
+  return (ResourceType ?? 'vpc') === 'vpc' ? 'vpc' : null
 }
 
 /** The main CIDR, and any IPv6 or secondary ones. */

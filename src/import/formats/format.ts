@@ -11,6 +11,8 @@ export type TextFormat = {
   recognizes(text: string): boolean
   /** @throws FileRefused */
   read(text: string, rows: RowEmitter): void
+  /** For a cloud's JSON: a `read` that places each file's networks by what all these parsed files contain. */
+  forListing?(documents: readonly unknown[]): TextFormat['read']
 }
 /** A format whose files are first split into rows and cells. */
 export type TableFormat = {

@@ -1,9 +1,8 @@
 // Generic JSON, as any API might return: each list of objects is read as a table.
 
-import { clause } from '../clauses/clause.js'
 import { COLUMNS_MAX, SHEETS_MAX } from '../limits.js'
 import type { NameList } from '../name-list.js'
-import { FileRefused, tooLarge } from '../refusal.js'
+import { EmptyList, FileRefused, tooLarge } from '../refusal.js'
 import type { RowEmitter } from '../row-emitter.js'
 import { type ColumnMeaning, keyMeanings, meaningOf } from '../tables/header-words.js'
 import type { Cell, Sheet } from '../tables/sheet.js'
@@ -21,12 +20,17 @@ const STARTS_AS_ADDRESS = /^(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{4}:[0-9a-f]{0,4}
 export const FLOW_YAML = /^\s*(?:\[\s*)?\{\s*[\w-]+: /
 /** The key with which an API points to its next page, and the start of its value. A plain `next` needs a URL. */
 const NEXT_PAGE =
-  /(?:"|^)((?:@odata\.)?next(?:_?(?:page_?)?(?:token|link|marker|cursor|id)|_?page|(?="?: *(?:null|"?(?:http|\/))))|has_?more|is_?truncated)"? ?: *(null|false|""|\S)/gim
+  /(?:"|^)((?:@odata\.)?next(?:_?(?:page_?)?(?:token|link|marker|cursor|id)|_?page|(?="?: *(?:null|"?(?:http|\/))))|\$?skip_?token|has_?more|is_?truncated)"? ?: *(null|false|""|\S)/gim
 
-/** Only the last pointer counts, as a file may have several pages. */
-export function notePartialList(text: string, rows: RowEmitter): void {
+/** NetBox's last page has no `next`, but it points to the page before it. */
+const PREVIOUS_PAGE = /"previous" ?: *(null|"http)/
+
+/** @returns the key that shows the text to be one page of a longer list, or null */
+export function pagingKeyOf(text: string): string | null {
+  // A file may have several pages, so only the pointers at its ends count.
   const [, key = '', value] = [...text.matchAll(NEXT_PAGE)].at(-1) ?? []
-  if (value?.length === 1) rows.notes.push([clause('row-one-page', { key })])
+  if (value?.length === 1) return key
+  return PREVIOUS_PAGE.exec(text)?.[1] === '"http' ? 'previous' : null
 }
 
 export const json: TextFormat = {
@@ -51,8 +55,12 @@ export function readLists(document: unknown, rows: RowEmitter): void {
   const found: Found = { lists: new Map(), unreadKeys: rows.unreadKeys }
   const { lists } = found
   collect(document, { path: [], depth: 0, vrf: {} }, found)
-  if (lists.size === 0)
-    throw new FileRefused('file-unknown', 'The file has no list of addresses, networks or VLANs.')
+  if (lists.size === 0) {
+    const message = 'The file has no list of addresses, networks or VLANs.'
+    throw isEmptyList(document)
+      ? new EmptyList(rows.choices, message)
+      : new FileRefused('file-unknown', message)
+  }
   if (lists.size > SHEETS_MAX) throw tooLarge(`has more than ${SHEETS_MAX} lists`)
   // Keys that tell lists apart, such as the names of sites, are lost when those become one table.
   for (const { parents } of lists.values())
@@ -62,6 +70,12 @@ export function readLists(document: unknown, rows: RowEmitter): void {
     [...lists].map(([name, { objects }]) => sheetOf(name || null, objects)),
     rows,
   )
+}
+
+/** Accepts `[]` and `{"count": 0, "results": []}`, but not an error that has an empty list of details. */
+function isEmptyList(document: unknown): boolean {
+  const values = isObject(document) ? Object.values(document) : [document]
+  return values.some(Array.isArray) && values.every(value => !value || !isFilled(value))
 }
 
 /** Finds every list of records in `value`, and the keys that lead to none. @returns whether it has any */

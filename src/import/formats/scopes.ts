@@ -112,7 +112,13 @@ export function reserveForCloud(
   for (const value of new Set([first + 1n, first + 2n, first + 3n, last])) {
     const ip = formatAddress(cidr.family, value)
     if (value <= usable.last)
-      rows.add(row, { type: 'reservation', ip, prefixLength: cidr.prefixLength, ...fields })
+      rows.add(row, {
+        type: 'reservation',
+        ip,
+        prefixLength: cidr.prefixLength,
+        keptByCloud: true,
+        ...fields,
+      })
   }
 }
 

@@ -1,10 +1,15 @@
-// Reads the file of `ipam import`, and uploads it with the options.
+// Reads the files of `ipam import`, and uploads them with the options.
 import { type FileHandle, open } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { type Answer, type Client, RefusedError } from '../../../client/index.js'
-import { escapeControls, IMPORT_BYTES_MAX, type UploadedInclude } from '../../../lib/index.js'
+import {
+  escapeControls,
+  IMPORT_BYTES_MAX,
+  IMPORT_FILES_MAX,
+  type UploadedInclude,
+} from '../../../lib/index.js'
 import type { ProcessIo } from '../../context.js'
-import { UsageError } from '../../errors.js'
+import { CommandError, exitCodes, UsageError } from '../../errors.js'
 import { collectIncludes } from '../../included-files.js'
 
 /** A large file takes a while to upload and parse. */
@@ -25,37 +30,77 @@ export type UploadOptions = {
   readonly oldServer?: string
   readonly root?: string
 }
-type Source = {
-  readonly name: string
-  readonly bytes: Uint8Array
+type NamedFile = { readonly name: string; readonly bytes: Uint8Array }
+type Source = NamedFile & {
   readonly included?: readonly UploadedInclude[]
+  /** The other files of the same listing. */
+  readonly further?: readonly NamedFile[]
 }
+/** The part of a client's call that carries the upload. */
+type Form = { readonly fileType: string; readonly file: Uint8Array; readonly timeoutMs: number }
 
-/** @throws UsageError */
+/** @param paths at least one @throws UsageError */
 export async function readSource(
-  file: string,
+  paths: readonly string[],
   { root }: UploadOptions,
   io: ProcessIo,
 ): Promise<Source> {
-  const bytes = await readImportFile(file)
-  const { included, warnings } = collectIncludes(bytes, { file, root })
-  for (const warning of warnings) io.stderr(`warning: ${warning}\n`)
-  return { name: basename(file), bytes, included }
+  if (paths.length > IMPORT_FILES_MAX)
+    throw new UsageError(`an import has at most ${IMPORT_FILES_MAX} files`)
+  const haveSameName = new Set(paths.map(path => basename(path))).size < paths.length
+  const files: Source[] = []
+  let bytesLeft: number = IMPORT_BYTES_MAX
+  for (const file of paths) {
+    const bytes = await readImportFile(file)
+    bytesLeft -= bytes.length
+    if (bytesLeft < 0 && paths.length > 1)
+      throw new UsageError(
+        `the files are larger than ${IMPORT_BYTES_MAX / 1024 / 1024} MiB together; import them in parts`,
+      )
+    const { included, warnings } = collectIncludes(bytes, { file, root })
+    if (included.length > 0 && paths.length > 1)
+      throw new UsageError(`${file} includes other files, so it must be imported alone`)
+    for (const warning of warnings) io.stderr(`warning: ${warning}\n`)
+    files.push({ name: haveSameName ? file : basename(file), bytes, included })
+  }
+  return { ...(files[0] as Source), further: files.slice(1) }
 }
 
-/** A server of an earlier release refuses included files. It gets the main file alone, and lists the includes. */
-export async function upload(
+export function upload(
   client: Client,
   source: Source,
   options: UploadOptions,
   io: ProcessIo,
 ): Promise<Import> {
+  const send = (form: Form): Promise<Import> =>
+    client.call({ method: 'POST', path: '/api/v1/imports', ...form })
+  return uploadWith(send, source, options, io)
+}
+
+/**
+ * A server of an earlier release refuses included files. It gets the main file alone, and lists the includes.
+ * @param send posts the form to a route
+ * @param furtherChoices the choices that only this route has
+ */
+export async function uploadWith<Result>(
+  send: (form: Form) => Promise<Result>,
+  source: Source,
+  options: UploadOptions,
+  io: ProcessIo,
+  furtherChoices: object = {},
+): Promise<Result> {
   try {
-    return await postForm(client, source, options)
+    return await send(await formOf(source, options, furtherChoices))
   } catch (error) {
-    if (!(error instanceof RefusedError && Object(error.body).field === 'included')) throw error
+    const field: unknown = error instanceof RefusedError ? Object(error.body).field : undefined
+    if (field === 'files')
+      throw new CommandError(
+        'the server is too old to import several files together; upgrade it, or import them one by one',
+        exitCodes.refused,
+      )
+    if (field !== 'included') throw error
     io.stderr('warning: no files are included, as the server is too old for that; upgrade it\n')
-    return postForm(client, { ...source, included: [] }, options)
+    return send(await formOf({ ...source, included: [] }, options, furtherChoices))
   }
 }
 
@@ -71,13 +116,16 @@ export function unlistedFilesText(
   return isListed ? '' : names.map(name => `included: ${escapeControls(name)}\n`).join('')
 }
 
-async function postForm(
-  client: Client,
-  { name, bytes, included = [] }: Source,
+async function formOf(
+  source: Source,
   options: UploadOptions,
-): Promise<Import> {
+  furtherChoices: object,
+): Promise<Form> {
+  const { included = [], further = [] } = source
   const form = new FormData()
-  form.set('file', new Blob([bytes]), name)
+  // An older server would silently ignore a repeated `file`, whereas it refuses `files`.
+  const field = further.length === 0 ? 'file' : 'files'
+  for (const { name, bytes } of [source, ...further]) form.append(field, new Blob([bytes]), name)
   const { vrf, encoding, existing, leases, outside, zones, dayOrder: day_order } = options
   const columns = Object.fromEntries(options.column.map(parseColumnMapping))
   form.set(
@@ -94,18 +142,17 @@ async function postForm(
       columns,
       old_server: options.oldServer,
       clear_empty: options.clearEmpty,
+      ...furtherChoices,
     }),
   )
   if (included.length > 0) form.set('included', JSON.stringify(included))
   // Response is only used to encode the form as multipart.
   const body = new Response(form)
-  return client.call({
-    method: 'POST',
-    path: '/api/v1/imports',
+  return {
     fileType: body.headers.get('content-type') ?? '',
     file: new Uint8Array(await body.arrayBuffer()),
     timeoutMs: UPLOAD_TIMEOUT_MS,
-  })
+  }
 }
 
 /** @throws UsageError */

@@ -109,7 +109,7 @@ export function importCommand(io: ProcessIo): Command {
       throw new UsageError('name a file, or --from-netbox, or an import with --undo')
     const source =
       url === undefined
-        ? await readSource(file ?? '', options, io)
+        ? await readSource([file ?? ''], options, io)
         : await readNetBox({ url, token, ca: await caForOthers(connection) }, text =>
             showStatus(io, text),
           )

@@ -1,21 +1,22 @@
-// Reads an import's file and options from a raw or multipart request body.
+// Reads an import's files and options from a raw or multipart request body.
 
 import { createHash } from 'node:crypto'
-import type { Static } from '@sinclair/typebox'
+import type { Static, TObject } from '@sinclair/typebox'
 import {
   type Choices,
+  type NamedFile,
   noChoices,
   type PlanOptions,
   readOldServer,
 } from '../../../../import/index.js'
 import { DEFAULT_VRF_NAME, type IdempotencyKey, zoneNameOf } from '../../../../ledger/index.js'
-import { becauseIt, IMPORT_BYTES_MAX } from '../../../../lib/index.js'
+import { becauseIt, IMPORT_BYTES_MAX, IMPORT_FILES_MAX } from '../../../../lib/index.js'
 import { visitInSlices } from '../../../../service/index.js'
 import { invalidValueError } from '../../../answer/api-error.js'
 import type { Call } from '../../../call.js'
 import { bodyTooLarge, readBytes } from '../../../request/body.js'
 import { withoutNulls } from '../../../request/body-check.js'
-import { readForm } from '../../../request/form.js'
+import { type FormPart, readForm } from '../../../request/form.js'
 import { idempotencyOf } from '../../../request/request-headers.js'
 import { withUploadTimeout } from '../../../request/upload-timeout.js'
 import { compileCheck } from '../../../request/validation.js'
@@ -23,27 +24,33 @@ import { ImportChoices, type ImportQuery } from './imports-schemas.js'
 
 export type Upload = {
   readonly name: string | null
-  readonly bytes: Buffer
+  /** One file, or several with different names. */
+  readonly content: Buffer | readonly NamedFile[]
   /** The files that it includes, as JSON. Only the reading process parses them. */
   readonly included?: Buffer | undefined
   /** How to read the file: encoding, date order, column mappings and corrected cells. */
   readonly choices: Choices
   readonly options: PlanOptions
+  /** The query parameters and the form's choices as they were sent, for a route that has further ones. */
+  readonly requested: RequestOptions
 }
 
 type RequestOptions = Static<typeof ImportChoices>
 const NAME_CHARACTERS_MAX = 200
-const FORM_FIELDS: readonly string[] = ['file', 'choices', 'included']
+/** A node of release 1.5.0 reads only the first `file`, but refuses `files`. So clients send several as `files`. */
+const FILE_FIELDS: readonly string[] = ['file', 'files']
+const FORM_FIELDS: readonly string[] = [...FILE_FIELDS, 'choices', 'included']
 /** Allowance for everything in a form other than the file, and so the limit for its choices. */
 const FORM_BYTES_MAX = 2 << 20
 const HASHED_AT_ONCE_BYTES = 64 << 10
 
-const checkChoices = compileCheck(ImportChoices, 'choices')
+const checksBySchema = new Map<TObject, ReturnType<typeof compileCheck>>()
 
-/** @throws ApiError 400, 413 */
+/** @param schema that of the form's choices; it must have all those of an import @throws ApiError 400, 413 */
 export async function readUpload(
   call: Call,
   { name, ...requestOptions }: Static<typeof ImportQuery>,
+  schema: TObject = ImportChoices,
 ): Promise<Upload> {
   const type = call.request.headers['content-type'] ?? ''
   const isForm = /^multipart\/form-data/i.test(type)
@@ -61,28 +68,59 @@ export async function readUpload(
         '',
         `a form has ${FORM_FIELDS.join(', ')}; the rest goes in choices`,
       )
-  const file = form.find(part => part.name === 'file')
-  if (file === undefined || file.fileName === null)
-    throw invalidValueError('file', '', 'the form must have a file of that name')
-  const formOptions = parseChoices(form.find(part => part.name === 'choices')?.content)
+  const files = filesIn(form)
+  const formOptions = parseChoices(form.find(part => part.name === 'choices')?.content, schema)
   const options = { ...requestOptions, ...formOptions }
   const included = form.find(part => part.name === 'included')?.content
-  return { ...uploadOf(call, file.content, name ?? (file.fileName || null), options), included }
+  const [first] = files as [NamedFile]
+  if (files.length === 1)
+    return { ...uploadOf(call, first.bytes, name ?? (first.name || null), options), included }
+  if (included !== undefined)
+    throw invalidValueError('included', '…', 'a file with includes must be imported alone')
+  const named = withDistinctNames(files)
+  return uploadOf(call, named, name ?? named.map(file => file.name).join(', '), options)
+}
+
+/** @returns at least one @throws ApiError 400 */
+function filesIn(form: readonly FormPart[]): NamedFile[] {
+  const parts = form.filter(({ name }) => FILE_FIELDS.includes(name))
+  const text = parts.find(({ fileName }) => fileName === null)
+  if (parts.length === 0 || text !== undefined)
+    throw invalidValueError(text?.name ?? 'file', '', 'the form must have a file of that name')
+  if (parts.length > IMPORT_FILES_MAX)
+    throw invalidValueError('files', '…', `an import has at most ${IMPORT_FILES_MAX} files`)
+  return parts.map(({ fileName, content }) => ({ name: fileName ?? '', bytes: content }))
+}
+
+/** Rows are told apart by their file's name, but files from different folders may have the same one. */
+function withDistinctNames(files: readonly NamedFile[]): NamedFile[] {
+  const taken = new Set<string>()
+  return files.map(({ name: sent, bytes }) => {
+    const base = sent.slice(0, NAME_CHARACTERS_MAX).replace(/[\p{Cc}\p{Cs}]/gu, ' ') || 'file'
+    let name = base
+    for (let number = 2; taken.has(name); number++) name = `${base} (${number})`
+    taken.add(name)
+    return { name, bytes }
+  })
 }
 
 /**
  * Compares the file and the options, not the body: each form has a boundary of its own.
+ * @param further what else a route's request consists of
  * @returns null if the request has no Idempotency-Key @throws ApiError 400
  */
 export async function idempotencyOfUpload(
   call: Call,
-  { name, bytes, included, choices, options }: Upload,
+  { name, content, included, choices, options }: Upload,
+  further: object = {},
 ): Promise<IdempotencyKey | null> {
   if (call.header('idempotency-key') === undefined) return null
   // A node of an earlier release, which knows no zones, must come to the same hash.
   const { zonesHere: _zones, fileName: _name, hasLongSettings: _long, ...chosen } = choices
-  const { zones, origin, oldServer, clearEmpty, ...others } = chosen
-  const file = await hashOf(call, bytes)
+  const { zones, origin, oldServer, clearEmpty, source, ...others } = chosen
+  const file = Buffer.isBuffer(content)
+    ? await hashOf(call, content)
+    : await hashesOf(call, content)
   const request = {
     name,
     file,
@@ -94,8 +132,16 @@ export async function idempotencyOfUpload(
     ...(oldServer.length > 0 && { oldServer }),
     ...(clearEmpty && { clearEmpty }),
     ...(included && { included: await hashOf(call, included) }),
+    ...(source !== null && { source }),
+    ...further,
   }
   return idempotencyOf(call, call.access.idempotencyScope, request)
+}
+
+async function hashesOf(call: Call, files: readonly NamedFile[]): Promise<string[][]> {
+  const hashes: string[][] = []
+  for (const { name, bytes } of files) hashes.push([name, await hashOf(call, bytes)])
+  return hashes
 }
 
 async function hashOf({ access }: Call, bytes: Buffer): Promise<string> {
@@ -111,14 +157,15 @@ function* piecesOf(bytes: Buffer): Generator<Buffer> {
 
 function uploadOf(
   { app }: Call,
-  bytes: Buffer,
+  content: Upload['content'],
   name: string | null,
   requestOptions: RequestOptions,
 ): Upload {
   const { vrf = DEFAULT_VRF_NAME, existing = 'fill', columns = {}, cells = [] } = requestOptions
   return {
     name: name?.slice(0, NAME_CHARACTERS_MAX) ?? null,
-    bytes,
+    content,
+    requested: requestOptions,
     choices: {
       ...noChoices,
       encoding: (requestOptions.encoding ?? null) as Choices['encoding'],
@@ -168,17 +215,19 @@ function parseOldServer(list: string | undefined): string[] {
 }
 
 /** @throws ApiError 400 */
-function parseChoices(bytes: Buffer | undefined): RequestOptions {
+function parseChoices(bytes: Buffer | undefined, schema: TObject): RequestOptions {
   if (bytes === undefined || bytes.length === 0) return {}
   if (bytes.length > FORM_BYTES_MAX)
     throw invalidValueError('choices', '…', `they must have at most ${FORM_BYTES_MAX} bytes`)
   const text = new TextDecoder().decode(bytes)
   let choices: unknown
   try {
-    choices = withoutNulls(ImportChoices, JSON.parse(text))
+    choices = withoutNulls(schema, JSON.parse(text))
   } catch {
     throw invalidValueError('choices', text.slice(0, 100), 'they must be JSON')
   }
-  checkChoices(choices)
+  const check = checksBySchema.get(schema) ?? compileCheck(schema, 'choices')
+  checksBySchema.set(schema, check)
+  check(choices)
   return choices as RequestOptions
 }

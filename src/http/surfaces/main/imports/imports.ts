@@ -304,7 +304,7 @@ async function withParseSlot<Result>(app: App, work: () => Promise<Result>): Pro
 /** Parses the upload and stores its import plan, yielding to other requests meanwhile. */
 async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promise<StoredPlan> {
   const upload = await readUpload(call, query)
-  const { name, bytes, choices, options } = upload
+  const { name, content, choices, options } = upload
   const key = await idempotencyOfUpload(call, upload)
   await call.awaitRead()
   const { rights } = call.access
@@ -313,7 +313,7 @@ async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promis
     .map(zone => zone.name)
   const hasLongSettings = (call.view.reads.cluster()?.commandVersion ?? 1) >= LONG_SETTINGS_VERSION
   const allChoices = { ...choices, zonesHere, hasLongSettings }
-  const file = await readInProcess(bytes, allChoices, whenClientGone(call), {
+  const file = await readInProcess(content, allChoices, whenClientGone(call), {
     included: upload.included,
     lookUp: async names => {
       await call.awaitRead()
