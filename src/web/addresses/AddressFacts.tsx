@@ -29,7 +29,7 @@ export function AddressFacts({ record, allocation, reservation }: Props): ReactN
         {allocation?.unpublished ? (
           <span className="soon-word">{t('dnsUnpublished')}</span>
         ) : (
-          allocation?.fqdn
+          allocation?.fqdn && <DnsName name={allocation.fqdn} />
         )}
       </Fact>
       <Fact name={t('since')}>{allocatedAt && <Time time={allocatedAt} />}</Fact>
@@ -66,6 +66,16 @@ export function AddressFacts({ record, allocation, reservation }: Props): ReactN
       <CustomFacts values={(allocation ?? reservation)?.custom_fields} />
     </>
   )
+}
+
+/** A long name wraps after its dots. A label is broken only if it does not fit on a line of its own. */
+function DnsName({ name }: { readonly name: string }): ReactNode {
+  return name.split(/(?<=\.)/).map((label, index) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: a name can repeat a label
+    <span key={index} className="dns-label">
+      {label}
+    </span>
+  ))
 }
 
 export function CustomFacts({ values }: { readonly values: CustomValues | undefined }): ReactNode {

@@ -2,6 +2,7 @@
 // A large network is shown in pages of 256 addresses.
 
 import { Button, TextInput } from '@mantine/core'
+import { useElementSize } from '@mantine/hooks'
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { useMay } from '../api/rights'
 import { DhcpPanel } from '../dhcp/DhcpPanel'
@@ -17,7 +18,7 @@ import { t } from '../ui/i18n'
 import { useKeys } from '../ui/keys'
 import { Link } from '../ui/Link'
 import { navigate, useLocation } from '../ui/route'
-import { useScreen, useWindowHeight } from '../ui/screen'
+import { useScreen } from '../ui/screen'
 import { AddressList } from './AddressList'
 import { AddressPanel } from './AddressPanel'
 import { AllocateForm } from './AllocateForm'
@@ -43,8 +44,8 @@ import { useViewParams, withViewParams } from './useViewParams'
 import { ViewSwitch } from './ViewSwitch'
 
 const GRID_ROWS = 16
-/** Total height of the content above and below the grid, in px. */
-const RESERVED_HEIGHT = 250
+/** The height of the line below the grid (CSS class `hot`), in px. */
+const HOVER_LINE_HEIGHT = 48
 const ROW_HEIGHT = { min: 33, max: 43 }
 
 type Props = {
@@ -60,7 +61,8 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
   const mayAllocate = useMay('allocate', network)
   const mayEdit = useMay('manage', network)
   const isPhone = useScreen('phone')
-  const windowHeight = useWindowHeight()
+  // The room for the grid is measured, because the head and the range bar above it vary in height.
+  const { ref: gridHalf, height: gridHalfHeight } = useElementSize()
   const route = useLocation()
   const urlAddress = useMemo(() => {
     const parsed = parseAddress(route.query.get('a') ?? '')
@@ -245,7 +247,7 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
           />
         )}
         {view === 'grid' && (
-          <section className="grid-half" aria-label={t('grid')}>
+          <section ref={gridHalf} className="grid-half" aria-label={t('grid')}>
             <AddressGrid
               network={network}
               loaded={loaded}
@@ -260,7 +262,10 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
               columns={isPhone ? 8 : 16}
               rowHeight={Math.min(
                 ROW_HEIGHT.max,
-                Math.max(ROW_HEIGHT.min, (windowHeight - RESERVED_HEIGHT) / GRID_ROWS),
+                Math.max(
+                  ROW_HEIGHT.min,
+                  Math.floor((gridHalfHeight - HOVER_LINE_HEIGHT) / GRID_ROWS),
+                ),
               )}
               handle={grid}
             />

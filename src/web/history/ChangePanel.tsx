@@ -80,8 +80,7 @@ export function ChangePanel({ source, group, lookUp, onClose }: Props): ReactNod
   return (
     <Panel title={title} isMono={fontClassOf(title) !== ''} onClose={onClose}>
       <p className="panel-name">
-        {first.user_name} {sentence.verb}{' '}
-        {first.site !== undefined && `${sentence.kind} ${first.site}`}
+        {first.user_name} <Said sentence={{ ...sentence, alias: '' }} />
       </p>
       <dl>
         <dt>{t('when')}</dt>

@@ -162,8 +162,9 @@ export function formatTimeOrDay(time: string, { withSeconds = false } = {}): str
   })
 }
 
-/** For tooltips: local time and UTC. */
+/** For tooltips: the local time, and UTC if that differs. */
 export function exactTime(time: string): string {
   const local = new Date(time).toLocaleString(locale(), { dateStyle: 'medium', timeStyle: 'long' })
+  if (new Date(time).getTimezoneOffset() === 0) return local
   return `${local}\n${time.replace('T', ' ').replace(/(\.\d+)?Z$/, ' UTC')}`
 }

@@ -18,10 +18,3 @@ export function useScreen(name: keyof typeof screens): boolean {
     () => query.matches,
   )
 }
-
-function onResize(listener: () => void): () => void {
-  addEventListener('resize', listener)
-  return () => removeEventListener('resize', listener)
-}
-
-export const useWindowHeight = (): number => useSyncExternalStore(onResize, () => innerHeight)
