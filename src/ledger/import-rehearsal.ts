@@ -16,6 +16,8 @@ import type {
   KeptRow,
   UndoRecord,
 } from './features/imports/steps.js'
+import { hasReadEnoughContents } from './features/sources/removal.js'
+import { recordRun } from './features/sources/sources.js'
 import { loadState } from './ledger-memory.js'
 import { commandTable } from './registry.js'
 
@@ -31,6 +33,8 @@ export type RehearsalTerms = {
   readonly timeMs: number
   /** The uid of a stored import, if its undo is rehearsed instead of new steps. */
   readonly undoOf?: string
+  /** The name of the import's source, which need not exist yet. */
+  readonly source?: string
 }
 
 /** What a refusal names by id, and only the import itself makes. */
@@ -55,6 +59,8 @@ export type Surprise = { readonly row: number } & (
 export class ImportRehearsal {
   /** The last ids of the real state. */
   readonly #lastIds: { readonly [Kind in 'vrf' | 'network' | 'allocation']: number }
+  /** The last revision of the real state. */
+  readonly #lastRevision: number
 
   private constructor(
     private readonly rows: LedgerRows,
@@ -68,6 +74,7 @@ export class ImportRehearsal {
       rows.lastId('allocation'),
     ]
     this.#lastIds = { vrf, network, allocation }
+    this.#lastRevision = revision
   }
 
   /** @param revision of the last entry that the rows contain */
@@ -86,10 +93,13 @@ export class ImportRehearsal {
 
   /** @param steps one part's, as they are stored @throws whatever a bug or the disk causes */
   run(steps: string): Surprise[] {
-    const context = this.#nextContext()
+    let context = this.#nextContext()
+    const sourceId = this.#sourceId(context)
     const surprises: Surprise[] = []
     for (const { row, command } of parseSteps(steps, context.version)) {
-      const { decision, undoRecord } = runImportStep(context, command, 'rehearsal')
+      if (hasReadEnoughContents(context)) context = this.#nextContext()
+      const step = this.#withOwnRevision(command)
+      const { decision, undoRecord } = runImportStep(context, step, 'rehearsal', sourceId)
       if (isDoneAlready(decision, undoRecord)) surprises.push({ row, result: 'same' })
       else if (!decision.ok) {
         const { refusal } = decision
@@ -119,6 +129,25 @@ export class ImportRehearsal {
       const part = parts.byKey(partId(uid, index))
       return part === null ? [] : (JSON.parse(part.news) as ImportExceptions).kept
     })
+  }
+
+  /** The real run asks the history whether it changed a network itself. Here, nobody else can have changed it. */
+  #withOwnRevision(step: ImportCommand): ImportCommand {
+    if (step.type !== 'source.remove' || step.kind !== 'network') return step
+    const revision = this.state.space.node(step.id)?.network.revision ?? 0
+    return revision > this.#lastRevision ? { ...step, ifRevision: revision } : step
+  }
+
+  /** Creates a new source, as applying its first import does. */
+  #sourceId(context: CommandContext): number | null {
+    const { source: name, userId } = this.terms
+    if (name === undefined) return null
+    const run = { name, id: null, lastRunRevision: 0, refusedCount: 0 }
+    const settings = { format: '', accounts: [], expectedIntervalMs: null }
+    const source =
+      this.rows.sources.byName(name) ??
+      recordRun(context, { ...run, ...settings }, { uid: null, userId })
+    return source.id
   }
 
   #nextContext(): CommandContext {

@@ -33,9 +33,11 @@ export {
   keptSpanText,
   splitKept,
 } from './core/claims/kept-in-range.js'
+export { DELETED_WITH_NETWORK } from './core/claims/network-reservations.js'
 export * from './core/claims/range.js'
 export * from './core/claims/reservation.js'
 export { reservationText } from './core/claims/reservation-text.js'
+export type { SourceMarks, SourceWarning } from './core/claims/source-marks.js'
 export * from './core/commands.js'
 export { invalid, reasonOfRefusal } from './core/decision.js'
 export * from './core/dhcp/dhcp-fields.js'
@@ -153,7 +155,6 @@ export type {
   EnabledScopes,
   LeaseList,
 } from './features/deletion/commands.js'
-export { DELETED_WITH_NETWORK } from './features/deletion/contents.js'
 export { isRestorableDeletion } from './features/deletion/deleted.js'
 export type { DeletionPreview } from './features/deletion/deletion-plan.js'
 export { networkFromImage, rangeFromImage } from './features/deletion/from-images.js'
@@ -235,6 +236,11 @@ export type { RestoreWarning } from './features/restoring/bring-back.js'
 export * from './features/sightings/commands.js'
 export * from './features/sightings/entities.js'
 export * from './features/sightings/verdicts.js'
+export * from './features/sources/entities.js'
+export * from './features/sources/outcomes.js'
+export * from './features/sources/rows.js'
+export { checkSourceName } from './features/sources/sources.js'
+export * from './features/sources/steps.js'
 export * from './features/teams/commands.js'
 export * from './features/transactions/commands.js'
 export * from './features/upkeep/commands.js'

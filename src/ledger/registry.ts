@@ -41,6 +41,7 @@ import { ranges } from './features/ranges/feature.js'
 import { regions } from './features/regions/feature.js'
 import { reservations } from './features/reservations/feature.js'
 import { sightings } from './features/sightings/feature.js'
+import { sources } from './features/sources/feature.js'
 import { teams } from './features/teams/feature.js'
 import type { TransactionStep } from './features/transactions/commands.js'
 import { transactions } from './features/transactions/feature.js'
@@ -70,6 +71,7 @@ const features = [
   alerts,
   jobs,
   imports,
+  sources,
   transactions,
   upkeep,
   failures,

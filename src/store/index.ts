@@ -44,6 +44,7 @@ export type {
   RetentionStats,
   Surroundings,
 } from './reads/reads.js'
+export type { SourceCounts, SourceEntryPage, SourceReads } from './reads/source-reads.js'
 export { cidrsOverlapping } from './reads/visible-cidrs.js'
 export type { WebhookReads } from './reads/webhook-view.js'
 export { type LongRule, readLongRules } from './restore/long-rules.js'

@@ -33,7 +33,7 @@ import { SqliteDhcpRows } from './tables/dhcp-rows.js'
 import { SqliteExpiryRows } from './tables/expiry-rows.js'
 import { SqliteHolderRows } from './tables/holder-rows.js'
 import { IdempotencyRows } from './tables/idempotency-rows.js'
-import { SqliteImportRows } from './tables/import-rows.js'
+import { SourceTable, SqliteImportRows } from './tables/import-rows.js'
 import { SqliteJobRows } from './tables/job-rows.js'
 import { SqliteNameRows } from './tables/name-rows.js'
 import { NumberRows } from './tables/number-rows.js'
@@ -55,6 +55,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly webhooks: SqliteWebhookRows
   readonly jobs: SqliteJobRows
   readonly imports: SqliteImportRows
+  readonly sources: SourceTable
   readonly holders: SqliteHolderRows
   readonly names: SqliteNameRows
   readonly dhcp: SqliteDhcpRows
@@ -89,6 +90,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.webhooks = new SqliteWebhookRows(db)
     this.jobs = new SqliteJobRows(db)
     this.imports = new SqliteImportRows(db)
+    this.sources = new SourceTable(db)
     this.personal = new SqlitePersonalRows(db, { webhooks: this.webhooks, jobs: this.jobs })
     this.holders = new SqliteHolderRows(db)
     this.names = new SqliteNameRows(db)

@@ -1,14 +1,36 @@
 // An in-memory ImportRows: file imports and their parts, which are batches of the file's rows.
-import type { Import, ImportPart, ImportRows } from '../../src/ledger/index.js'
+import type { Import, ImportPart, ImportRows, Source, SourceRows } from '../../src/ledger/index.js'
 import { MemoryRecordRows } from './memory-record-rows.js'
 
 class MemoryImports extends MemoryRecordRows<Import, string> {
-  constructor() {
+  constructor(private readonly sources: SourceRows) {
     super(({ uid }) => uid)
   }
 
   newest(): Import[] {
     return this.all().sort((a, b) => b.createdMs - a.createdMs || (a.uid < b.uid ? -1 : 1))
+  }
+
+  ofSource(name: string): Import[] {
+    return this.newest().filter(({ source }) => source?.name === name)
+  }
+
+  withoutSource(): Import[] {
+    return this.newest().filter(({ source }) => this.sources.byKey(source?.id ?? 0) === null)
+  }
+}
+
+export class MemorySourceRows extends MemoryRecordRows<Source> implements SourceRows {
+  constructor() {
+    super(({ id }) => id)
+  }
+
+  byName(name: string): Source | null {
+    return this.all().find(source => source.name === name) ?? null
+  }
+
+  count(): number {
+    return this.map.size
   }
 }
 
@@ -24,6 +46,10 @@ class MemoryParts extends MemoryRecordRows<ImportPart, string> {
 }
 
 export class MemoryImportRows implements ImportRows {
-  readonly imports = new MemoryImports()
+  readonly imports: MemoryImports
   readonly parts = new MemoryParts()
+
+  constructor(sources: SourceRows) {
+    this.imports = new MemoryImports(sources)
+  }
 }

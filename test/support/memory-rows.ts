@@ -23,7 +23,7 @@ import type {
 import { memoryDhcpRows } from './memory-dhcp-rows.js'
 import { MemoryExpiryRows } from './memory-expiry-rows.js'
 import { MemoryHolderRows } from './memory-holder-rows.js'
-import { MemoryImportRows } from './memory-import-rows.js'
+import { MemoryImportRows, MemorySourceRows } from './memory-import-rows.js'
 import { MemoryJobRows } from './memory-job-rows.js'
 import { memoryNameRows } from './memory-name-rows.js'
 import { MemoryPersonalRows } from './memory-personal-rows.js'
@@ -62,7 +62,8 @@ type Tables = {
 export class MemoryRows extends MemoryReservationRows implements LedgerRows {
   readonly webhooks = new MemoryWebhookRows(id => this.hasUser(id))
   readonly jobs = new MemoryJobRows(id => this.hasUser(id))
-  readonly imports = new MemoryImportRows()
+  readonly sources = new MemorySourceRows()
+  readonly imports = new MemoryImportRows(this.sources)
   readonly holders = new MemoryHolderRows(() => this.tables.holders)
   readonly dhcp = memoryDhcpRows(
     id => this.claimsOf(id),

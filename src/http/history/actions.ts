@@ -1,10 +1,12 @@
 // How each action in the change history is named in the two APIs that show it: /api/v1 (`event`) and /api (`office`). A
 // new action does not compile until it is listed here. An `Image` is an entity's fields as the history stores them.
+
 import type { Change, ChangeAction, EntityKind, Image } from '../../ledger/index.js'
 import { roughDuration } from '../../lib/index.js'
 import { wholeSeconds } from '../answer/timestamps.js'
 import { formatId } from '../request/ids.js'
 import { memberActionNames } from './member-actions.js'
+import { sourceActionNames } from './source-actions.js'
 import { zoneActionNames } from './zone-actions.js'
 
 type ActionNames = {
@@ -248,6 +250,7 @@ export const actionNames: { readonly [Action in ChangeAction]: ActionNames } = {
   'grant.created': { office: 'CREATE' },
   'grant.deleted': { office: 'DELETE' },
   ...zoneActionNames,
+  ...sourceActionNames,
   'signing-key.rotated': { office: 'ROTATE_KEY' },
   'tag.created': { office: 'CREATE' },
   'tag.updated': { office: 'UPDATE' },
@@ -357,6 +360,7 @@ export const officeEntityNames: { readonly [Kind in EntityKind]: string } = {
   zone: 'zone',
   record: 'record',
   'zone-key': 'zone_key',
+  source: 'source',
   tag: 'tag',
   'custom-field': 'custom_field',
   settings: 'system_config',

@@ -117,6 +117,7 @@ function subjectOf({ entity, entityId, before, after }: Change) {
     case 'zone':
     case 'record':
     case 'zone-key':
+    case 'source':
       return { ...noSubject, subject: image.name }
     default:
       return noSubject

@@ -1,5 +1,5 @@
 // Sentences for the warnings about a resize, split, merge or move.
-import type { CarryObstacle, ReshapeWarning } from '../../ledger/index.js'
+import type { CarryObstacle, ReshapeWarning, SourceWarning } from '../../ledger/index.js'
 import { countWithNoun } from '../refusals/refusal-table.js'
 import type { Sentences } from './sentences.js'
 
@@ -14,7 +14,7 @@ function listed({ count, names }: { count: number; names: string }, noun: string
   return `${countWithNoun(count, noun)}${names === '' ? '' : ` (${names})`}`
 }
 
-export const reshapeWarnings: Sentences<ReshapeWarning> = {
+export const reshapeWarnings: Sentences<ReshapeWarning | SourceWarning> = {
   'zones-stay-behind': warning =>
     `DNS does not follow ${warning.cidr}: ${listed(warning, 'zone')} would have to be changed or added. ${warning.obstacle === null ? 'Carry the zones, or edit them afterwards.' : obstacles[warning.obstacle]}`,
   'grants-stay-behind': warning =>
@@ -35,6 +35,8 @@ export const reshapeWarnings: Sentences<ReshapeWarning> = {
     `The networks inside ${warning.cidr} stay, but ${listed(warning, 'network')} will lose the inherited site ${warning.site}.`,
   'other-site-loses-hosts': ({ site, count, ip }) =>
     `This also deletes ${countWithNoun(count, 'host')} labelled with the site ${site}${count === 1 ? ':' : ', such as'} ${ip}. Check whether that site still needs ${count === 1 ? 'it' : 'them'}.`,
+  'source-ownership-ended': ({ what, source }) =>
+    `With this change, the source ${source} no longer owns ${what}. Update its listing, or its next run will try to add the entry again.`,
   'gateway-goes-to-parent': ({ cidr, ip }) =>
     `${ip} becomes the gateway of ${cidr}, so that it is not handed out.`,
 }

@@ -104,6 +104,8 @@ export class CommandContext {
   callerTokenId: number | null = null
   /** The member who wrote an import, while somebody else applies it. What the import creates belongs to that member. */
   authorId: number | null = null
+  /** The source whose import step is running, which owns what the step creates; null outside such a step. */
+  sourceId: number | null = null
   /** The warnings for the caller; null until the first one is added. */
   warnings: Warning[] | null = null
   /** Caches DNS name queries for later steps. It is null until the command finds a host name that many hosts share. */

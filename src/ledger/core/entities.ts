@@ -36,6 +36,7 @@ import { formatCidr } from '../space/address/cidr-text.js'
 import type { Family } from '../space/address/family.js'
 import type { Cidr } from '../space/address/range.js'
 import { details } from './catalogue/details.js'
+import { type SourceMarks, sourceMarks } from './claims/source-marks.js'
 import { dhcpFacet } from './dhcp/scope.js'
 import { HostFacts, RegionFacet } from './region-facts.js'
 
@@ -131,6 +132,7 @@ export const Network = record({
   holders,
   /** Absent unless the network has a DHCP scope, on or off. Read it with `dhcpOf`. */
   dhcp: optional(dhcpFacet),
+  ...sourceMarks,
 })
 export type Network = RecordOf<typeof Network> & {
   /** Set on the hidden network that holds a VRF's addresses outside every network. Its CIDR is 0.0.0.0/0 or ::/0. */
@@ -201,7 +203,7 @@ export const AllocationDetails = record({
 export type AllocationDetails = RecordOf<typeof AllocationDetails>
 
 /** A live or past claim on first..last (inclusive) in a network. */
-export type Allocation = {
+export type Allocation = SourceMarks & {
   readonly id: number
   readonly networkId: number
   readonly vrfId: number

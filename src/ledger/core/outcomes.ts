@@ -18,6 +18,7 @@ import type { RangeRefusal } from '../features/ranges/outcomes.js'
 import type { RegionRefusal, RegionResult } from '../features/regions/outcomes.js'
 import type { ReservationRefusal, ReservationResult } from '../features/reservations/outcomes.js'
 import type { SightingsResult } from '../features/sightings/commands.js'
+import type { SourceRefusal } from '../features/sources/outcomes.js'
 import type { GrantRefusal } from './access/grant-refusals.js'
 import type { ChoiceRefusal } from './choice/terms.js'
 import type { HolderRefusal, HoldersResult } from './claims/holder.js'
@@ -39,6 +40,7 @@ export type Refusal =
   | RegionRefusal
   | PersonalRefusal
   | ImportRefusal
+  | SourceRefusal
   | DeletionRefusal
   | MoveRefusal
   | ReshapeRefusal

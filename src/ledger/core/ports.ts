@@ -18,6 +18,7 @@ import type { Country } from '../features/regions/entities.js'
 import type { RegionRows } from '../features/regions/rows.js'
 import type { ReservationRows } from '../features/reservations/rows.js'
 import type { SightingRows } from '../features/sightings/entities.js'
+import type { SourceRows } from '../features/sources/rows.js'
 import type { PruneScanRange } from '../features/upkeep/commands.js'
 import type { WebhookRows } from '../features/webhooks/rows.js'
 import type { EndedClaim } from '../space/free-space/block-choice.js'
@@ -129,6 +130,7 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   readonly webhooks: WebhookRows
   readonly jobs: JobRows
   readonly imports: ImportRows
+  readonly sources: SourceRows
   readonly holders: HolderRows
   readonly names: NameRows
   readonly dhcp: DhcpRows

@@ -21,6 +21,7 @@ export type Purpose =
   | 'hosts'
   | 'names'
   | 'references'
+  | 'sources'
 export type ReadBudget = Record<Purpose, number> & { readonly answers: Map<string, unknown> }
 
 /** Before command version 13, reads are not added up. */
@@ -63,6 +64,7 @@ function budgetOf(context: CommandContext): ReadBudget {
     hosts: 0,
     names: 0,
     references: 0,
+    sources: 0,
     answers: new Map(),
   }
   return context.readBudget

@@ -9,6 +9,7 @@ import type { VrfUseWarning } from '../features/numbers/vrf-uses.js'
 import type { RestoreWarning } from '../features/restoring/bring-back.js'
 import type { AllocationWarning } from './claims/allocation-warnings.js'
 import type { KeptWarning } from './claims/kept-in-range.js'
+import type { SourceWarning } from './claims/source-marks.js'
 import type { HostWarning } from './dhcp/host-warnings.js'
 import type { PromiseWarning } from './dhcp/promises.js'
 import type { ScopeWarning } from './dhcp/scope.js'
@@ -51,6 +52,7 @@ export type Warning =
   | MoveWarning
   | ReshapeWarning
   | RestoreWarning
+  | SourceWarning
   | VrfUseWarning
 
 /** Of one command. Later ones are dropped. */

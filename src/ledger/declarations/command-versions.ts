@@ -227,3 +227,6 @@ export const WEBHOOK_OPTIONS_VERSION = 20
 
 /** From this version, moving a network to another VRF counts everybody's addresses against `addresses_max`. */
 export const MOVE_QUOTA_VERSION = 20
+
+/** From this version, an import can have a source that owns what it creates, and a reservation can be a cloud's. */
+export const SOURCE_VERSION = 20

@@ -1,5 +1,6 @@
 // The declarations of all commands, as a type. It is not taken from the registry, which has the rules too: every rule
 // would then depend on every other.
+
 import type { alertCommands } from './alerts/commands.js'
 import type { allocationCommands } from './allocations/commands.js'
 import type { catalogueCommands } from './catalogue/commands.js'
@@ -22,6 +23,7 @@ import type { rangeCommands } from './ranges/commands.js'
 import type { regionCommands } from './regions/commands.js'
 import type { reservationCommands } from './reservations/commands.js'
 import type { sightingCommands } from './sightings/commands.js'
+import type { sourceCommands } from './sources/commands.js'
 import type { accessCommands } from './teams/commands.js'
 import type { transactionCommands } from './transactions/commands.js'
 import type { sealingCommands, upkeepCommands } from './upkeep/commands.js'
@@ -48,6 +50,7 @@ export type Descriptions = typeof alertCommands &
   typeof regionCommands &
   typeof reservationCommands &
   typeof sightingCommands &
+  typeof sourceCommands &
   typeof accessCommands &
   typeof transactionCommands &
   typeof upkeepCommands &

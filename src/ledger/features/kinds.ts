@@ -23,6 +23,7 @@ import {
 } from './personal/entities.js'
 import { Comment, Country } from './regions/entities.js'
 import { Scan } from './sightings/entities.js'
+import { Source } from './sources/entities.js'
 import { DeliveryAttempt, Webhook } from './webhooks/entities.js'
 
 /**
@@ -67,6 +68,7 @@ export const kinds = {
   jobs: TagJob,
   imports: Import,
   importParts: ImportPart,
+  sources: Source,
 }
 
 /** The type of a record's primary key, which is its first field. */
@@ -147,6 +149,7 @@ export const sequences = [
   'zone',
   'record',
   'zone-key',
+  'source',
 ] as const
 export type Sequence = (typeof sequences)[number]
 
@@ -180,6 +183,7 @@ export type EntityKind =
   | 'zone'
   | 'record'
   | 'zone-key'
+  | 'source'
 
 export type ChangeAction =
   | 'cluster.created'
@@ -297,6 +301,10 @@ export type ChangeAction =
   | 'record.deleted'
   | 'zone-key.created'
   | 'zone-key.deleted'
+  | 'source.created'
+  /** Its format, accounts or expected interval changed. A run alone is not recorded. */
+  | 'source.updated'
+  | 'source.deleted'
   | 'alert.raised'
   | 'alert.changed'
   | 'alert.resolved'

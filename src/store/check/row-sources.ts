@@ -59,6 +59,7 @@ export function rowSources(db: Database): Readonly<Record<string, RowSource>> {
     'api-token': userOwned('apiTokens'),
     grant: grantRows(db),
     record: tableSource(db, 'dnsRecords'),
+    source: tableSource(db, 'sources'),
     share: {
       ...tableSource(db, 'shares'),
       mayBeMissing: image => isExpired(image) || hasNoUser(image),

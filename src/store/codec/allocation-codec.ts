@@ -7,6 +7,7 @@ import {
   allocationStatuses,
   families,
 } from '../../ledger/index.js'
+import type { Writable } from '../../lib/index.js'
 import { tablelessCodecs } from '../records/stored-tables.js'
 import type { FieldReader } from './field-reader.js'
 
@@ -36,8 +37,11 @@ export function encodeAllocation(row: Allocation, fields: unknown[] = []): unkno
 }
 
 /** `tablelessCodecs` holds the codecs of records that have no table of their own. */
-function encodeAddedFields({ blockId, owner, details, creatorId, holders }: Allocation): unknown[] {
+function encodeAddedFields(row: Allocation): unknown[] {
+  const { blockId, owner, details, creatorId, holders, sourceId, missingSinceMs = null } = row
   const packed = details && tablelessCodecs.allocationDetails.pack(details)
+  if (sourceId !== undefined)
+    return [blockId, owner, packed, creatorId ?? null, holders ?? null, sourceId, missingSinceMs]
   if (holders !== undefined) return [blockId, owner, packed, creatorId ?? null, holders]
   if (creatorId !== undefined) return [blockId, owner, packed, creatorId]
   if (packed !== null) return [blockId, owner, packed]
@@ -73,10 +77,16 @@ export function readAllocation(fields: FieldReader): Allocation {
   const known = { ...row, blockId, owner, details }
   // A null placeholder is written only if another field follows it, so null details are never the last field.
   if (details !== null && !fields.hasMore()) return known
-  if (fields.skipNull()) return { ...known, holders: fields.texts() }
-  return {
-    ...known,
-    creatorId: fields.count(),
-    ...(fields.hasMore() && { holders: fields.texts() }),
+  const allocation: Writable<Allocation> = known
+  if (!fields.skipNull()) {
+    allocation.creatorId = fields.count()
+    if (!fields.hasMore()) return allocation
   }
+  if (!fields.skipNull()) {
+    allocation.holders = fields.texts()
+    if (!fields.hasMore()) return allocation
+  }
+  allocation.sourceId = fields.count()
+  if (!fields.skipNull()) allocation.missingSinceMs = fields.number()
+  return allocation
 }

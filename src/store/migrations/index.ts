@@ -37,6 +37,7 @@ import { recordData0016, recordData0016Reverse } from './0016-record-data.js'
 import { troubles0016, troubles0016Reverse } from './0016-troubles.js'
 import { zoneKeys0017, zoneKeys0017Reverse } from './0017-zone-keys.js'
 import { siteChanges0018, siteChanges0018Reverse } from './0018-site-changes.js'
+import { sources0018, sources0018Reverse } from './0018-sources.js'
 import { webhooks0018, webhooks0018Reverse } from './0018-webhooks.js'
 import type { Reverse } from './reverse.js'
 
@@ -59,7 +60,7 @@ const steps: readonly string[] = [
   `${promises0015}${names0015}${serials0015}${bounds0015}${conflicts0015}`,
   `${troubles0016}${recordData0016}${keys0016}${leases0016}${otherMacs0016}${hostServers0016}`,
   zoneKeys0017,
-  `${siteChanges0018}${webhooks0018}`,
+  `${siteChanges0018}${webhooks0018}${sources0018}`,
 ]
 
 export const SCHEMA_VERSION = steps.length
@@ -75,7 +76,7 @@ const reverses: Readonly<Record<number, readonly Reverse[]>> = {
     troubles0016Reverse,
   ],
   17: [zoneKeys0017Reverse],
-  18: [webhooks0018Reverse, siteChanges0018Reverse],
+  18: [sources0018Reverse, webhooks0018Reverse, siteChanges0018Reverse],
 }
 
 /**

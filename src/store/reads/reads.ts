@@ -1,6 +1,7 @@
 // The read interface of a node's state. Callers first wait until the state is as fresh as they need. A claim is an
 // allocation (live or on hold) or an allocated number, and a run is an allocated range of addresses. A region is a
 // 10.X.Y.0/24 network, where X identifies the country; its allocations are called hosts.
+
 import type {
   Address,
   AddressRange,
@@ -45,6 +46,7 @@ import type {
 } from '../../ledger/index.js'
 import type { ImportReads } from './import-reads.js'
 import type { PersonalReads } from './personal-view.js'
+import type { SourceReads } from './source-reads.js'
 import type { WebhookReads } from './webhook-view.js'
 
 export type { Occupant }
@@ -312,6 +314,7 @@ export interface Reads
   readonly webhooks: WebhookReads
   readonly jobs: JobReads
   readonly imports: ImportReads
+  readonly sources: SourceReads
   inNetworks(ids: readonly number[]): NetworkSetReads
   /** Live holders, sorted by name and place. */
   holderPage(filter: HolderFilter, page: HolderPageRequest): readonly HolderEntry[]

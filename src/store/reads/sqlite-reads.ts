@@ -1,5 +1,6 @@
 // Reads on the main thread. Each is one indexed statement or a lookup in the memory of the ledger (the state machine).
 // reads.ts documents the methods. In the SQL, `claims` holds live (status 0) and held allocations.
+
 import type {
   Address,
   AddressRange,
@@ -60,6 +61,7 @@ import type {
   Surroundings,
 } from './reads.js'
 import { SqliteRegionReads } from './region-reads.js'
+import { type SourceReads, sqliteSourceReads } from './source-reads.js'
 import { SqliteWebhookReads } from './webhook-reads.js'
 
 export class SqliteReads extends AlertPages implements Reads {
@@ -69,6 +71,7 @@ export class SqliteReads extends AlertPages implements Reads {
   readonly webhooks: SqliteWebhookReads
   readonly jobs: SqliteJobReads
   readonly imports: SqliteImportReads
+  readonly sources: SourceReads
   readonly regions: SqliteRegionReads
   readonly inNetworks: Reads['inNetworks']
   readonly holderPage: Reads['holderPage']
@@ -99,6 +102,7 @@ export class SqliteReads extends AlertPages implements Reads {
     this.webhooks = new SqliteWebhookReads(db, () => this.#ledger.identities())
     this.jobs = new SqliteJobReads(db)
     this.imports = new SqliteImportReads(db)
+    this.sources = sqliteSourceReads(db)
     this.#state = dependencies.state
     this.personal = new SqlitePersonalReads(db)
     this.regions = new SqliteRegionReads(db, dependencies.ledger)

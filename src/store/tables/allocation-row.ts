@@ -1,4 +1,5 @@
 // Converts between an allocation and its SQLite row ("raw"), an array in the order of ALLOCATION_COLUMNS.
+
 import {
   type Allocation,
   allocationKinds,
@@ -6,13 +7,14 @@ import {
   bytesToAddress,
   families,
 } from '../../ledger/index.js'
+import type { Writable } from '../../lib/index.js'
 import { blobOf } from './address-blob.js'
 import { type DetailsRaw, detailsFromRaw, detailsToRaw } from './details-columns.js'
 import { tagsToText, textToTags } from './tags-text.js'
 
 export const ALLOCATION_COLUMNS = `id, network_id, vrf_id, family, first, last, kind, prefix_length,
   hostname, description, tags, status, allocated_ms, expires_ms, released_ms, held_until_ms, revision,
-  block_id, owner, mac, former_macs, details, creator_id, holders`
+  block_id, owner, mac, former_macs, details, creator_id, holders, source_id, missing_since_ms`
 
 /**
  * Selects the same row as one JSON string, for `allocationFromJson`. That halves the time of a read, because the SQLite
@@ -50,6 +52,8 @@ type Raw<First, Last> = [
   ...details: DetailsRaw,
   creatorId: number | null,
   holders: string | null,
+  sourceId: number | null,
+  missingSinceMs: number | null,
 ]
 
 export function allocationToRaw(row: Allocation): AllocationRaw {
@@ -80,6 +84,8 @@ export function allocationToRaw(row: Allocation): AllocationRaw {
     details,
     row.creatorId ?? null,
     row.holders === undefined ? null : JSON.stringify(row.holders),
+    row.sourceId ?? null,
+    row.missingSinceMs ?? null,
   ]
 }
 
@@ -99,7 +105,7 @@ function addressOf(family: number, hex: string): bigint {
 }
 
 function allocationOf(raw: Raw<unknown, unknown>, first: bigint, last: bigint): Allocation {
-  const allocation: Allocation & { creatorId?: number; holders?: readonly string[] } = {
+  const allocation: Writable<Allocation> = {
     id: raw[0],
     networkId: raw[1],
     vrfId: raw[2],
@@ -123,5 +129,7 @@ function allocationOf(raw: Raw<unknown, unknown>, first: bigint, last: bigint): 
   }
   if (raw[22] !== null) allocation.creatorId = raw[22]
   if (raw[23] !== null) allocation.holders = JSON.parse(raw[23])
+  if (raw[24] !== null) allocation.sourceId = raw[24]
+  if (raw[25] !== null) allocation.missingSinceMs = raw[25]
   return allocation
 }

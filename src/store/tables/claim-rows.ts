@@ -55,15 +55,17 @@ export class ClaimRows {
   constructor(db: Database) {
     const select = <P extends unknown[]>(clauses: string): Select<P> =>
       db.prepare<P, string>(`SELECT ${ALLOCATION_JSON} FROM ${clauses}`).pluck() as Select<P>
-    this.#insertClaim = db.prepare(`INSERT INTO claims VALUES (${placeholders}, ?)`)
+    this.#insertClaim = db.prepare(
+      `INSERT INTO claims (${ALLOCATION_COLUMNS}, name_key) VALUES (${placeholders}, ?)`,
+    )
     // Hot paths: constants are inlined in the SQL, because each bound parameter costs time.
     this.#insertPlainClaim = db.prepare(
       `INSERT INTO claims VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, NULL, NULL, ?, NULL, NULL,
-         NULL, NULL, NULL, ?, NULL, ?)`,
+         NULL, NULL, NULL, ?, NULL, ?, NULL, NULL)`,
     )
     this.#insertLiveBlock = db.prepare(
       `INSERT INTO claims VALUES (?, ?, ?, ?, ?, ?, 2, ?, ?, ?, ?, 0, ?, ?, NULL, NULL, ?, ?, ?,
-         NULL, NULL, NULL, ?, NULL, ?)`,
+         NULL, NULL, NULL, ?, NULL, ?, NULL, NULL)`,
     )
     this.#insertPast = db.prepare(`INSERT INTO past_allocations VALUES (${placeholders})`)
     this.#updateClaim = db.prepare(`UPDATE claims SET ${assignments}, name_key = ? WHERE id = ?`)
@@ -241,7 +243,9 @@ function isLiveBlock(allocation: Allocation): boolean {
   return isLiveWithoutDetails(allocation) && allocation.kind === 'block'
 }
 
-/** Neither released nor on hold, and without holders, MAC, location or other details. */
-function isLiveWithoutDetails({ releasedMs, heldUntilMs, details, holders }: Allocation): boolean {
-  return releasedMs === null && heldUntilMs === null && details === null && holders === undefined
+/** Neither released nor on hold, and without a source, holders, MAC, location or other details. */
+function isLiveWithoutDetails(allocation: Allocation): boolean {
+  const { releasedMs, heldUntilMs, details, holders, sourceId } = allocation
+  const isLive = releasedMs === null && heldUntilMs === null
+  return isLive && details === null && holders === undefined && sourceId === undefined
 }

@@ -1,5 +1,12 @@
-// Rows of file imports and of their parts, which are batches of the file's rows.
-import { type Import, type ImportPart, type ImportRows, importStates } from '../../ledger/index.js'
+// Rows of file imports, of their parts, which are batches of the file's rows, and of their sources.
+import {
+  type Import,
+  type ImportPart,
+  type ImportRows,
+  importStates,
+  type Source,
+  type SourceRows,
+} from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { type PreparedSelect, RecordTable } from '../records/record-table.js'
 import { storedTables } from '../records/stored-tables.js'
@@ -19,11 +26,19 @@ export class SqliteImportRows implements ImportRows {
 class ImportTable extends RecordTable<Import, string> {
   readonly #underWay: PreparedSelect<[number], Import>
   readonly #newest: PreparedSelect<[], Import>
+  readonly #ofSource: PreparedSelect<[string], Import>
+  readonly #withoutSource: PreparedSelect<[], Import>
 
   constructor(db: Database) {
     super(db, storedTables.imports)
     this.#underWay = this.select(`WHERE state IN ${UNDER_WAY} ORDER BY revision, uid LIMIT ?`)
     this.#newest = this.select('ORDER BY created_ms DESC, uid')
+    this.#ofSource = this.select('WHERE source_name = ? ORDER BY created_ms DESC, uid')
+    this.#withoutSource = this.select(
+      `WHERE rowid IN (SELECT rowid FROM imports INDEXED BY imports_by_source
+         WHERE NOT EXISTS (SELECT 1 FROM sources WHERE id = source_id))
+       ORDER BY created_ms DESC, uid`,
+    )
   }
 
   underWay(limit: number): Import[] {
@@ -33,6 +48,29 @@ class ImportTable extends RecordTable<Import, string> {
   /** All imports, newest first. */
   newest(): Import[] {
     return this.#newest.all()
+  }
+
+  ofSource(name: string): Import[] {
+    return this.#ofSource.all(name)
+  }
+
+  withoutSource(): Import[] {
+    return this.#withoutSource.all()
+  }
+}
+
+export class SourceTable extends RecordTable<Source> implements SourceRows {
+  readonly count: () => number
+  readonly #byName: PreparedSelect<[string], Source>
+
+  constructor(db: Database) {
+    super(db, storedTables.sources)
+    this.count = this.prepareCount('')
+    this.#byName = this.select('WHERE name = ?')
+  }
+
+  byName(name: string): Source | null {
+    return this.#byName.get(name)
   }
 }
 

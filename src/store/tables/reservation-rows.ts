@@ -21,7 +21,7 @@ import { RecordCodec } from '../records/record-codec.js'
 import { blobOf } from './address-blob.js'
 
 export const RESERVATION_COLUMNS = `id, uid, network_id, vrf_id, family, first, reason, holder, holder_id,
-  created_ms, expires_ms, revision, prefix_length, details, discovered`
+  created_ms, expires_ms, revision, prefix_length, details, discovered, source_id, missing_since_ms, is_cloud`
 export const PAST_RESERVATION_COLUMNS = `${RESERVATION_COLUMNS}, status, ended_ms, allocation_id, cancel_reason,
   made_network_id, hidden`
 
@@ -41,6 +41,9 @@ export type ActiveReservationRow = [
   prefixLength: number | null,
   details: string | null,
   discovered: number,
+  sourceId: number | null,
+  missingSinceMs: number | null,
+  isCloud: 1 | null,
 ]
 /**
  * The extra columns of an ended reservation. `allocationId` or `madeNetworkId` is what it was converted to, and
@@ -262,17 +265,20 @@ export function activeReservationFromRow(raw: ActiveReservationRow): Reservation
     ...(raw[14] >= KEPT.unknown && { isKept: true }),
     ...(raw[14] === KEPT.address && { mentionedAs: 'address' }),
     ...(raw[14] === KEPT.range && { mentionedAs: 'range' }),
+    ...(raw[15] !== null && { sourceId: raw[15] }),
+    ...(raw[16] !== null && { missingSinceMs: raw[16] }),
+    ...(raw[17] !== null && { isCloud: true }),
   }
 }
 
 export function pastReservationFromRow(raw: PastReservationRow): Reservation {
   const end = {
-    status: reservationStatuses.nameOf(raw[15]),
-    endedMs: raw[16],
-    allocationId: raw[17],
-    cancelReason: raw[18],
-    madeNetworkId: raw[19],
-    isHidden: raw[20] === 1,
+    status: reservationStatuses.nameOf(raw[18]),
+    endedMs: raw[19],
+    allocationId: raw[20],
+    cancelReason: raw[21],
+    madeNetworkId: raw[22],
+    isHidden: raw[23] === 1,
   }
   return {
     ...activeReservationFromRow(raw.slice(0, ACTIVE_FIELDS) as ActiveReservationRow),
@@ -299,6 +305,9 @@ function activeToRaw(reservation: Reservation): ActiveReservationRow {
     reservation.isKept
       ? KEPT[reservation.mentionedAs ?? 'unknown']
       : Number(reservation.discovered),
+    reservation.sourceId ?? null,
+    reservation.missingSinceMs ?? null,
+    reservation.isCloud ? 1 : null,
   ]
 }
 

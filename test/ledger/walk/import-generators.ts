@@ -20,11 +20,18 @@ import type { Draw, Generators } from './draw.js'
 import { numberGenerators } from './number-generators.js'
 import { officeGenerators } from './office-generators.js'
 import { rangeGenerators } from './range-generators.js'
+import {
+  hasSources,
+  sourceGenerators,
+  sourceRun,
+  sourceStepGenerators,
+} from './source-generators.js'
 import { hostname, zoneGenerators } from './zone-generators.js'
 
 const STEPS_PER_PART = 4
 
 export const importGenerators = {
+  ...sourceGenerators,
   'import.create': draw => {
     const partCount = draw.rarely(0, draw.oneOf(1, 1, 1, 2))
     const stepCount = partCount * STEPS_PER_PART
@@ -35,6 +42,7 @@ export const importGenerators = {
       partCount,
       stepCount,
       ...part(draw, 0),
+      ...(hasSources(draw) && draw.chance(0.4) && { source: sourceRun(draw) }),
     }
   },
   'import.fill': draw => ({ uid: importIn(draw, 'filling').uid, part: 1, ...part(draw, 1) }),
@@ -49,10 +57,9 @@ export const importGenerators = {
 } satisfies Partial<Generators>
 
 const stepGenerators: {
-  readonly [Type in ImportCommand['type']]: (
-    draw: Draw,
-  ) => DistributedFields<Extract<ImportCommand, { type: Type }>>
+  readonly [Step in ImportCommand as Step['type']]: (draw: Draw) => DistributedFields<Step>
 } = {
+  ...sourceStepGenerators,
   'tag.create': officeGenerators['tag.create'],
   'tag.update': officeGenerators['tag.update'],
   'custom-field.create': officeGenerators['custom-field.create'],

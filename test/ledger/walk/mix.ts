@@ -42,7 +42,7 @@ const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number]
   ['pool.create', /^(pool|block|sweep)/, 0.3],
   ['region.create', /^(region|host|comment|country|tags|job)/, 0.15],
   ['deletion.undo', /^(site\.delete|network\.delete)/, 0.3],
-  ['import.create', /^import/, 0.2],
+  ['import.create', /^(import|source)/, 0.2],
   ['number-pool.create', /^(number|transaction|undo)/, 0],
   ['number.allocate', /^(number|subnet\.update)/, 0.25],
   ['tag.create', /^(tag\.|custom-field|alert|settings)/, 0],

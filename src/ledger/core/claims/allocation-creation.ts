@@ -2,6 +2,7 @@
 // holder already has an allocation, the request returns it instead of creating another.
 // A holder is unrelated to a "hold", which keeps an address unavailable for a while after its allocation has ended.
 
+import type { Writable } from '../../../lib/index.js'
 import { isFailure } from '../../../lib/index.js'
 import type { CreateAllocationCommand } from '../../features/allocations/commands.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
@@ -290,7 +291,7 @@ export function claimChosenAddresses(
   const { former } = facts
   const creatorId = former === undefined ? context.creatorId : (former.creatorId ?? null)
   const { id: networkId, vrfId, family, pool } = node.network
-  const created: Allocation & { creatorId?: number; holders?: readonly string[] } = {
+  const created: Writable<Allocation> = {
     id: rows.nextId('allocation'),
     networkId,
     vrfId,
@@ -313,6 +314,7 @@ export function claimChosenAddresses(
     revision: context.revision,
   }
   if (creatorId !== null) created.creatorId = creatorId
+  if (context.sourceId !== null) created.sourceId = context.sourceId
   if (facts.holder !== undefined) created.holders = [facts.holder]
   if (former?.holders !== undefined) created.holders = former.holders
   const hasNewTtl = former === undefined && facts.details?.customFields.dns_ttl !== undefined

@@ -10,10 +10,12 @@ import type { CommandContext } from '../command-context.js'
 import type { Allocation, Origin } from '../entities.js'
 import { noteExpiryChange } from './expiry-shift.js'
 import { Reservation } from './reservation.js'
+import { marksOf, type SourceMarks } from './source-marks.js'
 
 /** The client-supplied fields. */
 export type ReservationFacts = Pick<Reservation, 'uid' | 'reason' | 'expiresMs'> &
-  Partial<Pick<Reservation, 'details' | 'discovered' | 'isKept' | 'mentionedAs'>>
+  Partial<Pick<Reservation, 'details' | 'discovered' | 'isKept' | 'mentionedAs' | 'isCloud'>> &
+  SourceMarks
 
 /** A reservation's final status, with the allocation or network it was converted to, or why it was cancelled. */
 export type ReservationEnding = Partial<
@@ -37,6 +39,8 @@ export function reserve(
     discovered = false,
     isKept,
     mentionedAs,
+    isCloud,
+    ...marks
   }: ReservationFacts,
   holder: Origin = context.origin,
 ): Reservation {
@@ -66,6 +70,8 @@ export function reserve(
     discovered,
     ...(isKept && { isKept }),
     ...(mentionedAs && { mentionedAs }),
+    ...marksOf(marks),
+    ...(isCloud && { isCloud }),
   }
   rows.insertReservation(reservation)
   context.state.holdings.reservationChanged(null, reservation)

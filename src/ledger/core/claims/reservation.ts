@@ -23,6 +23,7 @@ import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'
 import { type Cidr, isSingleAddress } from '../../space/address/range.js'
+import { sourceMarks } from './source-marks.js'
 
 export type ReservationStatus = NameOf<typeof reservationStatuses>
 
@@ -100,5 +101,8 @@ export const Reservation = record({
   isKept: optional(historyAs('kept', flag, isKept => isKept || undefined)),
   /** Only with `isKept`. Absent if the reservation was made before `MENTION_ORIGIN_VERSION`. */
   mentionedAs: optional(oneOf(mentionKinds)),
+  ...sourceMarks,
+  /** The address is one that a cloud keeps for itself, so the reservation ends with its network. Absent unless true. */
+  isCloud: optional(historyAs('cloud', flag)),
 })
 export type Reservation = RecordOf<typeof Reservation>

@@ -45,6 +45,9 @@ export function allocationImage(allocation: Allocation): Image {
   if (owner !== null) image.owner = owner
   if (details !== null) imageOf(AllocationDetails, details, image)
   if (holders !== undefined) image.holders = holders
+  if (allocation.sourceId !== undefined) image.source_id = allocation.sourceId
+  if (allocation.missingSinceMs !== undefined)
+    image.missing_since = isoTime(allocation.missingSinceMs)
   if (details?.movedFrom) {
     image.moved_from = details.movedFrom.ip
     image.moved_from_vrf_id = details.movedFrom.vrfId

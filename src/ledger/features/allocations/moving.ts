@@ -20,6 +20,7 @@ import { correctedExpiryMs } from '../../core/claims/expiry-shift.js'
 import { checkHoldersFree } from '../../core/claims/holders.js'
 import { checkNoRangeAround } from '../../core/claims/marked-runs.js'
 import { checkMayAllocate } from '../../core/claims/region-checks.js'
+import { warnOfEndedOwnership } from '../../core/claims/source-marks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
@@ -92,6 +93,7 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
   if (isFailure(publication)) return publication
 
   warnOfMove(context, old, planned)
+  warnOfEndedOwnership(context, old, claimText(old))
   const place = warnOfChoice(context, node, chosen)
   const tags = decideTags(context, old, node, claimText(planned))
   const ttlMs = old.expiresMs === null ? null : correctedExpiryMs(context, old) - context.timeMs

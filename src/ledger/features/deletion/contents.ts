@@ -12,9 +12,6 @@ import type { Allocation, Network } from '../../core/entities.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { Vlan } from '../networks/vlan-links.js'
 
-/** Stored as the release reason of allocations, and as the cancel reason of reservations. */
-export const DELETED_WITH_NETWORK = 'Its network was deleted.'
-
 /** What lies directly in one network. */
 export type Contents = {
   readonly network: Network

@@ -3,6 +3,7 @@ import { isFailure, valueAt } from '../../../lib/index.js'
 import { placeOfNetwork } from '../../core/access/places.js'
 import { sees } from '../../core/access/touch.js'
 import { CLAIMS_RELEASED_PER_DELETE_MAX } from '../../core/claims/deletions.js'
+import { DELETED_WITH_NETWORK } from '../../core/claims/network-reservations.js'
 import { type Range, rangeText } from '../../core/claims/range.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -15,7 +16,7 @@ import { isoTimeOrNull } from '../../declarations/iso-time.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { networkRange } from '../../space/address/range.js'
 import type { Vlan } from '../networks/vlan-links.js'
-import { type Contents, DELETED_WITH_NETWORK } from './contents.js'
+import type { Contents } from './contents.js'
 import { networkFromImage, rangeFromImage, vlanPoolFromImage } from './from-images.js'
 import { inTreeOrder } from './selection.js'
 
@@ -157,7 +158,7 @@ function readContents(
 }
 
 /** The rows of holds outlive their network, and count again as soon as a network has that id. */
-function readHolds(
+export function readHolds(
   context: CommandContext,
   network: Network,
   restored: readonly Allocation[],

@@ -34,6 +34,10 @@ export function networkFromImage(
     creatorId,
     ...(image.holders !== undefined && { holders: image.holders as readonly string[] }),
     ...(scope !== null && { dhcp: JSON.stringify(scope) }),
+    ...(image.source_id !== undefined && { sourceId: Number(image.source_id) }),
+    ...(image.missing_since !== undefined && {
+      missingSinceMs: parseIsoTime(String(image.missing_since)),
+    }),
   }
 }
 

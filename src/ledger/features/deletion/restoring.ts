@@ -53,7 +53,7 @@ export function undoDeletion(
   if (refused !== null) return refused
   const restored = new Map<number, Network>()
   context.atomically(() => {
-    refused = restoreAll(context, deleted, restored)
+    refused = restoreDeleted(context, deleted, restored)
     return refused === null
   })
   if (refused !== null) return refused
@@ -65,7 +65,7 @@ export function undoDeletion(
 }
 
 /** Inner networks come first, so that each network's free space is built once, around its children. */
-function restoreAll(
+export function restoreDeleted(
   context: CommandContext,
   deleted: Deleted,
   restored: Map<number, Network>,
@@ -245,15 +245,17 @@ function ofQuotas(context: GrantCheckContext, contents: Contents, deleted: Delet
 }
 
 /** A reservation whose expiry time has passed meanwhile is expired by the next `expire` command. */
-function restoreReservation(
+export function restoreReservation(
   context: CommandContext,
   ended: Reservation,
-  { revision }: Deleted,
+  { revision }: Pick<Deleted, 'revision'>,
+  networkId = ended.networkId,
 ): Refused | null {
   const back = bringBack(context, 'reservation', ended, { revision })
   if (isFailure(back)) return back
   replaceReservation(context, 'reservation.created', ended, {
     ...back,
+    networkId,
     status: 'active',
     endedMs: null,
     cancelReason: null,

@@ -1,6 +1,10 @@
 // Commands for importing a file. The planned changes ("steps") are uploaded in parts, then applied by the leader.
-import { type AnyCommandOf, command } from '../../declarations/command.js'
-import { count, maybe, text } from '../../declarations/field.js'
+
+import { type AnyCommandOf, command, since } from '../../declarations/command.js'
+import { SOURCE_VERSION } from '../../declarations/command-versions.js'
+import { count, maybe, optional, text } from '../../declarations/field.js'
+import { part } from '../../declarations/record.js'
+import { SourceRun } from '../sources/entities.js'
 import type { Import } from './entities.js'
 
 /** The most parts per import, and the most steps per part. */
@@ -10,7 +14,7 @@ export const PART_STEPS_MAX = 250
 export const PART_CHARACTERS_MAX = 512 * 1024
 /** `about` is JSON that describes the import for display. */
 export const ABOUT_BYTES_MAX = 64 * 1024
-/** A cluster keeps this many applied imports, and as many previews. The oldest one not in progress makes room. */
+/** A cluster keeps this many applied imports, and as many previews, besides those of sources. The oldest idle one makes room. */
 export const IMPORTS_MAX = 50
 /** What a user's earlier imports may take beside a new one. The new one does not count, so the largest fits. */
 export const USER_IMPORT_BYTES_MAX = 512 * 2 ** 20
@@ -44,6 +48,7 @@ export const importCommands = {
     partCount: count,
     stepCount: count,
     ...partContent,
+    source: since(SOURCE_VERSION, optional(part(SourceRun))),
   }),
   /** Adds the part with the number `part`, unless it already exists. */
   'import.fill': command(181, 7, 'update', { uid: text, part: count, ...partContent }),

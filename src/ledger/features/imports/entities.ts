@@ -13,6 +13,7 @@ import {
 import type { NameOf } from '../../declarations/name-codes.js'
 import { importStates } from '../../declarations/names.js'
 import { part, type RecordOf, record } from '../../declarations/record.js'
+import { SourceRun } from '../sources/entities.js'
 
 /**
  * `filling`: some parts are still missing.
@@ -59,6 +60,8 @@ export const Import = record({
   narrowing: addedLater(maybe(part(Narrowing)), () => null),
   /** It stops when this token is gone. Before command version 13, only narrowed tokens were noted. */
   apiTokenId: addedLater(notInHistory(maybe(count)), () => null),
+  /** null unless it is the run of a source. The `id` of a new source is filled in when the import is applied. */
+  source: addedLater(maybe(part(SourceRun)), () => null),
 })
 export type Import = RecordOf<typeof Import>
 

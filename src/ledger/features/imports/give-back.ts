@@ -1,6 +1,5 @@
 // Gives back what a step of an import took from others, once the step itself is undone.
 
-import { isFailure } from '../../../lib/index.js'
 import { checkRevision } from '../../core/checks.js'
 import { addressTaken, isUnheld } from '../../core/claims/address-holders.js'
 import { keep } from '../../core/claims/import-reservations.js'
@@ -14,14 +13,8 @@ import { GIVE_BACK_VERSION, IMPORT_EDIT_VERSION } from '../../declarations/comma
 import { CHANGES_PER_REVISION } from '../../declarations/limits.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { restoreAllocation } from '../allocations/restoring.js'
-import { written } from '../networks/network-effects.js'
-import {
-  deleteNetwork,
-  heldReservationCount,
-  networkInUse,
-  saveNetwork,
-} from '../networks/networks.js'
-import { prepareReshaping } from '../networks/reshape-networks.js'
+import { handOverWithoutGateway } from '../networks/network-deletion.js'
+import { deleteNetwork, heldReservationCount, networkInUse } from '../networks/networks.js'
 import { updateSubnet } from '../networks/subnets.js'
 import { deleteRange } from '../ranges/ranges.js'
 import { isChangedBack } from './changed-back.js'
@@ -157,16 +150,12 @@ function hasOnlyOlder(
 
 /** @returns whether the parent has taken it all */
 function handBack(context: CommandContext, node: NetworkNode): boolean {
-  const { parent, network } = node
+  const { parent } = node
   if (parent === null) return false
   let isDone = false
   context.atomically(() => {
     // The parent gets the gateway only if that was its own.
-    if (network.subnet !== null)
-      saveNetwork(context, network, { subnet: { ...network.subnet, gateway: null } })
-    isDone = !isFailure(
-      written(prepareReshaping(context, [parent, node], [parent.network], null, done)),
-    )
+    isDone = handOverWithoutGateway(context, node, parent) === null
     return isDone
   })
   return isDone

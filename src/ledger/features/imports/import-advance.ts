@@ -16,6 +16,8 @@ import {
   UNDO_DEPENDENTS_VERSION,
   WISH_VERSION,
 } from '../../declarations/command-versions.js'
+import { hasReadEnoughContents } from '../sources/removal.js'
+import { countRefusedSteps } from '../sources/sources.js'
 import { isChangedBack, subjectOf } from './changed-back.js'
 import { PART_STEPS_MAX } from './commands.js'
 import { type Import, type ImportPart, partId } from './entities.js'
@@ -125,6 +127,7 @@ export function isDoneAlready(decision: Decision, undoRecord: UndoRecord | null)
 function hasRoom(context: CommandContext): boolean {
   if (context.changesMade >= BATCH_CHANGES || isBatchFull(context)) return false
   if (readsSpent(context, 'images') >= BATCH_IMAGES) return false
+  if (hasReadEnoughContents(context)) return false
   return context.version < BATCH_READS_VERSION || readsSpent(context, 'names') < BATCH_READS
 }
 
@@ -134,12 +137,13 @@ function apply(context: CommandContext, current: Import, part: ImportPart): Impo
   const exceptions = JSON.parse(part.news) as ImportExceptions
   const [refused, same] = [[...exceptions.refused], [...exceptions.same]]
   const recordCountBefore = undoRecords.length
+  const sourceId = current.source?.id ?? null
   let next = current.step
   let stopped: ImportExceptions['stopped']
   const last = Math.min(steps.length, next + PART_STEPS_MAX)
   for (; next < last && hasRoom(context); next++) {
     const { row, command } = steps[next] as ImportStep
-    const { decision, undoRecord } = runImportStep(context, command, current.uid)
+    const { decision, undoRecord } = runImportStep(context, command, current.uid, sourceId)
     if ('isCopyTarget' in command && undoRecord === null && !decision.ok) {
       stopped = [row, decision.refusal]
       break
@@ -148,6 +152,8 @@ function apply(context: CommandContext, current: Import, part: ImportPart): Impo
     if (isDoneAlready(decision, undoRecord)) same.push([row, command.type])
     else if (!decision.ok) refused.push([row, command.type, decision.refusal])
   }
+  if (sourceId !== null)
+    countRefusedSteps(context, sourceId, refused.length - exceptions.refused.length)
   const isFinished = next >= steps.length
   context.rows.imports.parts.save({
     ...part,

@@ -12,13 +12,14 @@ import {
 import type { Import } from './entities.js'
 
 /**
- * The imports to delete for a new one of this size. Previews go before imports that can still be undone, the caller's
- * before those of others, and the oldest first. Whoever depends on grants takes nobody else's undo away.
+ * The imports to delete for a new one of this size. Previews go before imports that can still be undone, those of
+ * sources before those of people, the caller's before those of others, and the oldest first. Whoever depends on grants takes nobody else's undo away.
  */
 export function importsToDrop(context: CommandContext, bytes: number): Import[] | Refused {
   if (context.version < PROMISE_VERSION) return []
   const isOwn = ({ userId }: Import) => userId === (context.origin.userId ?? null)
-  const rankOf = (one: Import) => (canBeUndone(one) ? 2 : 0) + (isOwn(one) ? 0 : 1)
+  const rankOf = (one: Import) =>
+    (canBeUndone(one) ? 4 : 0) + (one.source === null ? 2 : 0) + (isOwn(one) ? 0 : 1)
   const mayGo = (one: Import) =>
     !isUnderWay(one, context.timeMs) && (isOwn(one) || !canBeUndone(one) || !context.rights)
   const stored = context.rows.imports.imports

@@ -180,10 +180,12 @@ export function importReservation(context: CommandContext, step: ReserveStep): D
   if (isFailure(found)) return found
   const unsure = checkNoLostLease(context, found.node, networkRange(site.cidr))
   if (unsure !== null) return unsure
+  const { sourceId } = context
+  const marks = { ...(sourceId !== null && { sourceId }), ...(step.isCloud && { isCloud: true }) }
   const reservation = reserve(
     context,
     { node: found.node, ...site },
-    { ...facts, ...changed },
+    { ...facts, ...changed, ...marks },
     holder,
   )
   return answer({ type: 'reservation', reservation })

@@ -3,7 +3,7 @@
 import { isFailure } from '../../../lib/index.js'
 import { sees } from '../../core/access/touch.js'
 import type { CommandContext } from '../../core/command-context.js'
-import { type Decision, invalid } from '../../core/decision.js'
+import { type Decision, done, invalid } from '../../core/decision.js'
 import { guardHosts } from '../../core/hosts/host-guard.js'
 import type { Result } from '../../core/outcomes.js'
 import { limitSize } from '../../core/size-limit.js'
@@ -22,6 +22,11 @@ import { createNumberPool } from '../numbers/number-pools.js'
 import { createPool } from '../pools/pools.js'
 import { createRange } from '../ranges/ranges.js'
 import { createRegion } from '../regions/regions.js'
+import { markEntry } from '../sources/marking.js'
+import { removeEntry } from '../sources/removal.js'
+import { checkStepOfSource, notForSources } from '../sources/step-guard.js'
+import { isSourceStep, type RemoveStep, type SourceStep } from '../sources/steps.js'
+import { revisionAsLeft } from './give-back.js'
 import { refuseUngrantedStep } from './grants.js'
 import { importBlock, importClaim, importReservation } from './import-claims.js'
 import { checkTargetEmpty, scopeCommandOf } from './import-copy.js'
@@ -44,13 +49,15 @@ import {
 /** `undoRecord` names the entity that the step `made`, or has a command that changes it `back`; null if unchanged. */
 type StepOutcome = { readonly decision: Decision; readonly undoRecord: UndoRecord | null }
 
-/** @param uid the import's */
+/** @param uid the import's @param sourceId that of the import's source, if it has one */
 export function runImportStep(
   context: CommandContext,
   step: ImportCommand,
   uid: string,
+  sourceId: number | null,
 ): StepOutcome {
   const took: Taken[] = []
+  context.sourceId = sourceId
   context.taken = context.version >= GIVE_BACK_VERSION ? took : null
   const outcome = guardHosts(
     context,
@@ -58,6 +65,7 @@ export function runImportStep(
     decision => ({ decision, undoRecord: null }),
   )
   context.taken = null
+  context.sourceId = null
   const { decision, undoRecord } = outcome
   if (undoRecord === null || took.length === 0) return outcome
   return { decision, undoRecord: { ...undoRecord, took } }
@@ -67,11 +75,14 @@ function runStep(context: CommandContext, step: ImportCommand, uid: string): Ste
   const { revision } = context
   if (context.version < importStepVersion(step))
     return { decision: invalid('steps', step.type, 'needs every node upgraded'), undoRecord: null }
+  if (isSourceStep(step)) return runSourceStep(context, step, uid)
   if (step.type === 'scope.place') return placeScope(context, step)
   const command = withVlanClaim(context, step)
   const isNetwork = command.type === 'subnet.create'
   const refused =
-    refuseUngrantedStep(context, command) ?? (isNetwork ? checkTargetEmpty(context, command) : null)
+    refuseUngrantedStep(context, command) ??
+    checkStepOfSource(context, command) ??
+    (isNetwork ? checkTargetEmpty(context, command) : null)
   if (refused !== null) return { decision: refused, undoRecord: null }
   const undoCommand = undoCommandFor(context, command)
   const facet = isNetwork && (command.pool ?? command.region)
@@ -103,8 +114,27 @@ function runStep(context: CommandContext, step: ImportCommand, uid: string): Ste
   return { decision: refusal ?? decision, undoRecord }
 }
 
+function runSourceStep(context: CommandContext, step: SourceStep, uid: string): StepOutcome {
+  if (context.sourceId === null && step.type !== 'reservation.mark-cloud')
+    return { decision: invalid('steps', step.type, 'needs a source'), undoRecord: null }
+  const undo =
+    step.type === 'source.remove'
+      ? removeEntry(context, withOwnRevision(context, step, uid))
+      : markEntry(context, step)
+  if (isFailure(undo)) return { decision: undo, undoRecord: null }
+  return { decision: done(), undoRecord: undo && { revision: context.revision, ...undo } }
+}
+
+/** An earlier step may have changed the network, by taking its gateway or by giving it the contents of a subnet. */
+function withOwnRevision(context: CommandContext, step: RemoveStep, uid: string): RemoveStep {
+  const network = step.kind === 'network' ? context.space.node(step.id)?.network : undefined
+  if (network === undefined || network.revision <= step.ifRevision) return step
+  return { ...step, ifRevision: revisionAsLeft(context, network, step.ifRevision, uid) }
+}
+
 function placeScope(context: CommandContext, step: ScopeStep): StepOutcome {
-  const command = scopeCommandOf(context, step)
+  const command =
+    context.sourceId === null ? scopeCommandOf(context, step) : notForSources(step.type)
   if (isFailure(command)) return { decision: command, undoRecord: null }
   const decision = refuseUngrantedStep(context, command) ?? setDhcp(context, command)
   const made = { revision: context.revision, made: 'scope', id: command.networkId } as const

@@ -28,12 +28,17 @@ import { endNumberClaim } from '../numbers/end-number-claim.js'
 import { deleteNumberPool } from '../numbers/number-pools.js'
 import { deleteRange } from '../ranges/ranges.js'
 import { bringBack } from '../restoring/bring-back.js'
+import { undoMark } from '../sources/marking.js'
+import { undoRemoval } from '../sources/removal-undo.js'
+import type { SourceUndo } from '../sources/steps.js'
 import { giveBack, revisionAsLeft, undoNetwork } from './give-back.js'
 import { refuseUngrantedStep } from './grants.js'
 import { applyEdit } from './import-edits.js'
 import { freeMentioned } from './import-kept.js'
 import { undoCommandFor } from './previous-values.js'
 import type { RowUndoRecord } from './steps.js'
+
+type PlainUndoRecord = Exclude<RowUndoRecord, SourceUndo>
 
 /** These refusals mean that the entity is already gone, which counts as success. */
 const gone: ReadonlySet<Refusal['code']> = new Set([
@@ -72,6 +77,9 @@ function undoStep(
   uid: string,
   importedAt: number,
 ): Refusal | null {
+  if ('marked' in undoRecord)
+    return undoMark(context, undoRecord, undoRecord.revision)?.refusal ?? null
+  if ('removed' in undoRecord) return undoRemoval(context, undoRecord)?.refusal ?? null
   const command = context.rights && commandLike(context, undoRecord)
   const decision =
     (command && refuseUngrantedStep(context, command)) ??
@@ -82,7 +90,7 @@ function undoStep(
 }
 
 /** The command that needs the same rights as the undo; null if its pool or zone is gone. */
-function commandLike(context: CommandContext, undoRecord: RowUndoRecord): Command | null {
+function commandLike(context: CommandContext, undoRecord: PlainUndoRecord): Command | null {
   if ('back' in undoRecord) return undoRecord.back
   if ('deleted' in undoRecord) return recordCreation(context, undoRecord.deleted)
   if ('released' in undoRecord) return restoring(undoRecord)
@@ -115,7 +123,7 @@ function commandLike(context: CommandContext, undoRecord: RowUndoRecord): Comman
  */
 function decideUndo(
   context: CommandContext,
-  undoRecord: RowUndoRecord,
+  undoRecord: PlainUndoRecord,
   uid: string,
   importedAt: number,
 ): Decision | null {

@@ -9,6 +9,14 @@ import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { isAdmin, isShownToToken, tokenOf, tokenOfRun } from '../../core/ownership.js'
 import { PREVIEW_LIMIT_VERSION } from '../../declarations/command-versions.js'
+import { SOURCE_IMPORTS_MAX, type SourceRun } from '../sources/entities.js'
+import {
+  checkMayBegin,
+  checkMayResume,
+  checkNotRunning,
+  checkRun,
+  recordRun,
+} from '../sources/sources.js'
 import {
   ABOUT_BYTES_MAX,
   IMPORT_PARTS_MAX,
@@ -22,10 +30,13 @@ import { noExceptions } from './steps.js'
 
 export function createImport(context: CommandContext, command: Command<'import.create'>): Decision {
   const { rows, origin, timeMs: createdMs, revision } = context
-  const { uid, name, about, partCount, stepCount } = command
+  const { uid, name, about, partCount, stepCount, source = null } = command
   if (partCount < 1 || partCount > IMPORT_PARTS_MAX)
     return invalid('parts', partCount, `must be from 1 to ${IMPORT_PARTS_MAX}`)
-  const refused = checkBytes('about', about, ABOUT_BYTES_MAX) ?? checkPart(command)
+  const refused =
+    checkBytes('about', about, ABOUT_BYTES_MAX) ??
+    checkPart(command) ??
+    (source && checkRun(context, source))
   if (refused !== null) return refused
   // A retry from a node that got no response.
   if (rows.imports.imports.byKey(uid) !== null) return done()
@@ -34,6 +45,7 @@ export function createImport(context: CommandContext, command: Command<'import.c
   for (const old of dropped) remove(context, old.uid)
   const full = makeRoomAmong(
     context,
+    source,
     one => context.version < PREVIEW_LIMIT_VERSION || !hasEffects(one),
   )
   if (full !== null) return full
@@ -63,6 +75,7 @@ export function createImport(context: CommandContext, command: Command<'import.c
     endedMs: null,
     revision,
     ...tokenOf(context),
+    source,
   })
   return done()
 }
@@ -87,20 +100,40 @@ export function applyImport(context: CommandContext, { uid }: Command<'import.ap
   // If all steps have run, it was an undo that stopped, and only the undo can be resumed.
   if (found.state === 'stopped' && found.taken === found.stepCount && found.stepCount > 0)
     return refuse({ code: 'import-state', uid, state: found.state })
-  if (found.state === 'planned' && context.version >= PREVIEW_LIMIT_VERSION) {
-    const full = makeRoomAmong(context, hasEffects)
-    if (full !== null) return full
-  }
+  const { source } = found
+  if (found.state === 'planned')
+    return source === null ? beginPlanned(context, found) : beginRun(context, found, source)
   // If the import is already running or applied, this does nothing.
-  if (found.state === 'planned' || found.state === 'stopped') begin(context, found, 'applying')
-  return done()
+  if (found.state !== 'stopped') return done()
+  const refused = source && checkMayResume(context, source, uid)
+  if (refused === null) begin(context, found, 'applying')
+  return refused ?? done()
+}
+
+function beginPlanned(context: CommandContext, found: Import): Decision {
+  const full =
+    context.version < PREVIEW_LIMIT_VERSION
+      ? null
+      : makeRoomAmong(context, found.source, hasEffects)
+  if (full === null) begin(context, found, 'applying')
+  return full ?? done()
+}
+
+/** No import of the source is running, so there is always room for this one. */
+function beginRun(context: CommandContext, found: Import, run: SourceRun): Decision {
+  const refused = checkMayBegin(context, run)
+  if (refused !== null) return refused
+  const { id } = recordRun(context, run, found)
+  return beginPlanned(context, { ...found, source: { ...run, id } })
 }
 
 export function undoImport(context: CommandContext, { uid }: Command<'import.undo'>): Decision {
   const found = findImport(context, uid, ['applied', 'stopped', 'undoing', 'undone'])
   if (isFailure(found)) return found
-  if (found.state === 'applied' || found.state === 'stopped')
-    begin(context, { ...found, part: found.partCount, step: 0, kept: 0 }, 'undoing')
+  if (found.state !== 'applied' && found.state !== 'stopped') return done()
+  const refused = found.source && checkNotRunning(context, found.source.name)
+  if (refused !== null) return refused
+  begin(context, { ...found, part: found.partCount, step: 0, kept: 0 }, 'undoing')
   return done()
 }
 
@@ -126,20 +159,31 @@ function begin(context: CommandContext, found: Import, state: ImportState): void
   })
 }
 
-/** Deletes the oldest of the counted imports until one more fits within `IMPORTS_MAX`. */
+/**
+ * Deletes the oldest of the counted imports until one more fits. An existing source has a limit of its own. All other
+ * imports share `IMPORTS_MAX`, including the previews of a source that does not exist yet.
+ */
 function makeRoomAmong(
   context: CommandContext,
+  run: SourceRun | null,
   isCounted: (one: Import) => boolean,
 ): Refused | null {
-  const counted = context.rows.imports.imports.newest().filter(isCounted)
-  const excess = counted.length + 1 - IMPORTS_MAX
+  const { imports } = context.rows.imports
+  const source = run?.id ? context.rows.sources.byKey(run.id) : null
+  const peers =
+    source === null
+      ? imports.withoutSource()
+      : imports.ofSource(source.name).filter(one => one.source?.id === source.id)
+  const counted = peers.filter(isCounted)
+  const max = source === null ? IMPORTS_MAX : SOURCE_IMPORTS_MAX
+  const excess = counted.length + 1 - max
   if (excess <= 0) return null
   // Whoever depends on grants gives up their own first, and so cannot push out everybody else's.
   const rankOf = ({ userId }: Import) => (userId === context.rights?.userId ? 0 : 1)
   const idle = counted
     .filter(one => !isRunning(one))
     .sort((a, b) => rankOf(a) - rankOf(b) || a.createdMs - b.createdMs || a.revision - b.revision)
-  if (idle.length < excess) return refuse({ code: 'too-many-imports', max: IMPORTS_MAX })
+  if (idle.length < excess) return refuse({ code: 'too-many-imports', max })
   for (const { uid } of idle.slice(0, excess)) remove(context, uid)
   return null
 }

@@ -4,8 +4,12 @@ import type { Import, ImportPart } from './entities.js'
 
 export interface ImportRows {
   readonly imports: RecordRows<Import, string> & {
-    /** All of them, of which there are at most twice `IMPORTS_MAX`. Of the same age, the lowest uid comes first. */
+    /** All of them. Of the same age, the lowest uid comes first. */
     newest(): Import[]
+    /** Those that name this source, in the same order. They include the imports of a forgotten source of that name. */
+    ofSource(name: string): Import[]
+    /** Those that belong to no existing source, in the same order. */
+    withoutSource(): Import[]
   }
   /** An import's rows and steps, stored in chunks. */
   readonly parts: RecordRows<ImportPart, string> & {

@@ -20,6 +20,7 @@ import {
   NAME_SOURCE_VERSION,
   PROMISE_VERSION,
   RECORD_VERSION,
+  SOURCE_VERSION,
   TTL_RIGHTS_VERSION,
   ZONE_VERSION,
 } from '../../declarations/command-versions.js'
@@ -28,6 +29,7 @@ import { FIRST_RECORD_TYPES } from '../../declarations/record-types.js'
 import type { CreateAllocationCommand, UpdateAllocationCommand } from '../allocations/commands.js'
 import type { DnsRecord } from '../dns/entities.js'
 import type { ReservationChanges } from '../reservations/commands.js'
+import { isSourceStep, type SourceStep, type SourceUndo } from '../sources/steps.js'
 
 /** Allocates in the most specific network containing the address, which an earlier step may have created. */
 export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'> & {
@@ -79,6 +81,8 @@ export type ReserveStep = Pick<Command<'reservation.add'>, 'type' | 'uid'> & {
   /** A username; defaults to the importing user. */
   readonly holder?: string
   readonly details?: ReservationChanges
+  /** A cloud keeps the address for itself. */
+  readonly isCloud?: true
 } & ({ readonly ip: string } | { readonly cidr: string })
 /** Keeps an address that the file only mentions from automatic choice. */
 export type KeepStep = {
@@ -130,7 +134,7 @@ export type EditStep =
   | ClaimEditStep
   | (Command<'subnet.update'> & VlanLink)
   | Command<'range.update' | 'zone.update' | 'record.update' | (typeof laterEdits)[number]>
-export type ImportCommand = PlainStep | ScopeStep
+export type ImportCommand = PlainStep | ScopeStep | SourceStep
 /** A step whose grants follow from its own fields. */
 export type PlainStep =
   | Command<'tag.create'>
@@ -151,6 +155,7 @@ export type PlainStep =
 
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
+  if (isSourceStep(step) || 'isCloud' in step) return SOURCE_VERSION
   if (step.type === 'address.keep')
     return step.mentionedAs === undefined ? KEPT_VERSION : MENTION_ORIGIN_VERSION
   if (step.type === 'scope.place' || 'isCopyTarget' in step) return COPY_VERSION
@@ -278,6 +283,7 @@ export type UndoRecord = {
   | { readonly back: EditStep; readonly ifStill?: object }
   | { readonly deleted: DnsRecord }
   | { readonly released: number }
+  | SourceUndo
 )
 export type RowUndoRecord = UndoRecord & {
   readonly row: number

@@ -13,7 +13,12 @@ import { formatCidr } from '../../space/address/cidr-text.js'
 import { networkRange, rangeContains, usableRange } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import { type Prepared, written } from './network-effects.js'
-import { dropNetwork, enclosingBlockStateOf, prepareEmptyDeletion } from './networks.js'
+import {
+  dropNetwork,
+  enclosingBlockStateOf,
+  prepareEmptyDeletion,
+  saveNetwork,
+} from './networks.js'
 import { prepareReshaping } from './reshape-networks.js'
 import { facetOf } from './subnets.js'
 
@@ -33,7 +38,7 @@ export function prepareDeletion(
   if (node === null || context.version < CARRY_VERSION) return prepared
   const parent = seenParentOf(context, node)
   if (!isFailure(prepared)) {
-    // Its reservations are all kept addresses. They go along if they can.
+    // All its reservations could end with it. They go to the parent instead if they can.
     if (!command.toParent || parent === null || node.reservations === 0) return prepared
     const handOver = prepareHandOver(context, node, parent)
     if (!isFailure(handOver)) return handOver
@@ -86,4 +91,20 @@ function passKeptOn(context: CommandContext, node: NetworkNode, parent: NetworkN
   dropNetwork(context, node)
   for (const one of going) context.space.reserve(parent, networkRange(one))
   return done()
+}
+
+/**
+ * Deletes the network and gives its contents to the parent, whose own fields stay as they are. The caller must roll
+ * back after a refusal, because the network's gateway has been removed by then.
+ */
+export function handOverWithoutGateway(
+  context: CommandContext,
+  node: NetworkNode,
+  parent: NetworkNode,
+): Refused | null {
+  const { network } = node
+  if (network.subnet !== null)
+    saveNetwork(context, network, { subnet: { ...network.subnet, gateway: null } })
+  const decision = written(prepareReshaping(context, [parent, node], [parent.network], null, done))
+  return decision.ok ? null : decision
 }

@@ -4,9 +4,10 @@
 import { isFailure } from '../../../lib/index.js'
 import { readTags } from '../../core/catalogue/tags.js'
 import { checkHoldHours, checkRevision } from '../../core/checks.js'
-import { endKept, keptIn } from '../../core/claims/import-reservations.js'
+import { endKept, isKept } from '../../core/claims/import-reservations.js'
+import { DELETED_WITH_NETWORK, endingWithNetwork } from '../../core/claims/network-reservations.js'
 import type { Reservation } from '../../core/claims/reservation.js'
-import { giveWayToGateway } from '../../core/claims/reservation-life.js'
+import { endReservationAsCancelled, giveWayToGateway } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, type Refused, refuse } from '../../core/decision.js'
@@ -89,6 +90,7 @@ export function plannedNetwork(
     allUsable: cidr.allUsable ?? false,
     creatorId: context.creatorId,
     ...(facts.holders && { holders: facts.holders }),
+    ...(context.sourceId !== null && { sourceId: context.sourceId }),
   }
 }
 
@@ -162,9 +164,9 @@ export function prepareEmptyDeletion(
   return checkNoClients(context, node) ?? checkChildrenMayRise(node) ?? { effects, write }
 }
 
-/** Kept addresses do not count, as they end with their network. */
+/** Counts the reservations that prevent the network's deletion. */
 export function heldReservationCount(context: CommandContext, node: NetworkNode): number {
-  return node.reservations - keptIn(context, node, node.range).length
+  return node.reservations - endingWithNetwork(context, node).length
 }
 
 /** The refusal for a network that has allocations, reservations or ranges. */
@@ -190,7 +192,10 @@ export function networkInUse(
 export function dropNetwork(context: CommandContext, node: NetworkNode): void {
   const { network } = node
   const { id } = network
-  endKept(context, keptIn(context, node, node.range))
+  for (const reservation of endingWithNetwork(context, node)) {
+    if (isKept(reservation)) endKept(context, [reservation])
+    else endReservationAsCancelled(context, reservation, DELETED_WITH_NETWORK)
+  }
   const withoutPool = {
     ...network,
     pool: null,

@@ -9,6 +9,11 @@ import { rangeInTheWay } from '../../core/claims/range-places.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import { reservationsAt } from '../../core/claims/reservation-placement.js'
 import { reservationText } from '../../core/claims/reservation-text.js'
+import {
+  type SourceMarks,
+  warnOfEndedOwnership,
+  withoutMarks,
+} from '../../core/claims/source-marks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
 import type { NameUse } from '../../core/dns/name-rule.js'
@@ -68,7 +73,8 @@ export function prepareReshaping(
   const heirId = asked === null ? wanted[0]?.id : null
   const fixed = before.find(({ id, pool, region }) => pool !== null || (region && id !== heirId))
   if (fixed !== undefined) return networkFixed(fixed)
-  const targets = placeScope(context, sources, wanted)
+  // A reshaped network is no longer the one that its import source lists. The parent of a deleted network stays as it is.
+  const targets = placeScope(context, sources, asked === null ? wanted : wanted.map(withoutMarks))
   if (isFailure(targets)) return targets
   const plans = planTargets(context, sources, targets)
   if (isFailure(plans)) return plans
@@ -81,6 +87,7 @@ export function prepareReshaping(
   if (refused !== null) return refused
   const reshaping = { sources, plans, carry, unpublishedIds }
   if (context.version >= CARRY_VERSION) warnOfReshaping(context, reshaping)
+  if (asked !== null) warnOfEndedOwnerships(context, reshaping)
   return {
     effects: () => effectsOf(context, before, plans),
     impact: () => impactOf(context, reshaping),
@@ -100,6 +107,21 @@ function warnOfReshaping(context: CommandContext, reshaping: Reshaping): void {
   const { count, first } = nameChanges(context, reshaping).vanish
   if (first[0] !== undefined) context.warn({ code: 'names-vanish', count, name: first[0].name })
   if (context.version >= REFERENCE_VERSION) warnOfReferencesInOldVrf(context, reshaping)
+}
+
+/** Addresses lose their import source only if they leave the VRF. Each import source is named once. */
+function warnOfEndedOwnerships(context: CommandContext, reshaping: Reshaping): void {
+  const warned = new Set<number | undefined>([undefined])
+  const warnOnce = <Entry extends SourceMarks>(entry: Entry, textOf: (entry: Entry) => string) => {
+    if (!warned.has(entry.sourceId)) warnOfEndedOwnership(context, entry, textOf(entry))
+    warned.add(entry.sourceId)
+  }
+  for (const { network } of reshaping.sources) warnOnce(network, formatCidr)
+  if (!leavesVrf(reshaping)) return
+  for (const { claims, reservations } of reshaping.plans) {
+    for (const claim of claims) if (claim.status === 'allocated') warnOnce(claim, claimText)
+    for (const reservation of reservations) warnOnce(reservation, reservationText)
+  }
 }
 
 function warnOfReferencesInOldVrf(

@@ -1,9 +1,11 @@
 // Writes a resize, split, merge or move that has passed its checks.
+
 import { spanOf } from '../../core/access/touch.js'
 import { withNaming } from '../../core/claims/allocation-details.js'
 import { recordAllocationChange } from '../../core/claims/allocation-history.js'
 import { endKept } from '../../core/claims/import-reservations.js'
 import { replaceReservation } from '../../core/claims/reservation-life.js'
+import { type SourceMarks, withoutMarks } from '../../core/claims/source-marks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { displaceClients } from '../../core/dns/lease-names.js'
 import { isUnpublished } from '../../core/dns/published.js'
@@ -90,15 +92,19 @@ function moveContents(
   const { revision } = context
   const location = { networkId: network.id, vrfId: network.vrfId, revision }
   const savedPlan = { ...plan, target: network }
+  // A source lists its entries in one VRF, so it would remove those that were moved to another.
+  const moved = <Entry extends SourceMarks & { readonly vrfId: number }>(entry: Entry): Entry => ({
+    ...(entry.vrfId === network.vrfId ? entry : withoutMarks(entry)),
+    ...location,
+  })
   for (const claim of plan.claims) {
-    const after = withNaming(
-      { ...claim, ...location },
-      { unpublished: unpublishedIds.has(claim.id) || isUnpublished(claim) },
-    )
+    const after = withNaming(moved(claim), {
+      unpublished: unpublishedIds.has(claim.id) || isUnpublished(claim),
+    })
     context.rows.updateAllocation(after)
     recordAllocationChange(context, 'allocation.moved', claim, after)
   }
   for (const reservation of plan.reservations)
     if (mustMove(savedPlan, reservation))
-      replaceReservation(context, 'reservation.moved', reservation, { ...reservation, ...location })
+      replaceReservation(context, 'reservation.moved', reservation, moved(reservation))
 }

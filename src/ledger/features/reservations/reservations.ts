@@ -246,7 +246,10 @@ export function expireReservation(context: CommandContext, reservation: Reservat
 }
 
 /** Allowed for the holder and admins. */
-function checkHolderOrAdmin(context: CommandContext, reservation: Reservation): Refused | null {
+export function checkHolderOrAdmin(
+  context: CommandContext,
+  reservation: Reservation,
+): Refused | null {
   if (isHeldByCaller(context, reservation) || isAdmin(context)) return null
   const { id, holder } = reservation
   return refuse({ code: 'reservation-not-yours', id, holder })

@@ -66,6 +66,12 @@ function* stepsOfUndoRecord(record: UndoRecord): Generator<Step | null> {
   yield null
   if ('back' in record) yield record.back
   if ('released' in record) yield restoreStep(record.released)
+  if ('removed' in record) {
+    if (record.removed === 'allocation') yield restoreStep(record.id)
+    else
+      for (const id of record.removed === 'network' ? record.reservationIds : [record.id])
+        yield { type: 'reservation.restore', id }
+  }
   for (const taken of record.took ?? []) if (taken.kind === 'lease') yield restoreStep(taken.id)
 }
 

@@ -18,6 +18,7 @@ const readersOf: { readonly [Kind in EntityKind]: Readers } = {
   zone: 'everyone',
   record: 'everyone',
   'zone-key': 'everyone',
+  source: 'everyone',
   tag: 'everyone',
   'custom-field': 'everyone',
   alert: 'everyone',

@@ -1,0 +1,45 @@
+// A source is a named series of imports. It owns the networks, allocations and reservations that its imports create.
+
+import { count, maybe, notInHistory, text, texts, time } from '../../declarations/field.js'
+import { type RecordOf, record } from '../../declarations/record.js'
+
+export const SOURCES_MAX = 1000
+/** Each source keeps this many applied imports, and as many previews. */
+export const SOURCE_IMPORTS_MAX = 3
+
+export const Source = record({
+  /** Never reused, so the entries of a forgotten source need no change. */
+  id: count,
+  name: text,
+  /** The owner; null means anonymous callers. If that user is deleted, only admins can run or forget the source. */
+  userId: maybe(count),
+  /** The format of its listings, and the cloud accounts that they name. The ledger only stores both. */
+  format: text,
+  accounts: texts,
+  /** How often it should run; null if nobody said so. */
+  expectedIntervalMs: maybe(count),
+  createdMs: time,
+  revision: count,
+  lastRunMs: notInHistory(time),
+  lastRunRevision: notInHistory(count),
+  /** null if the last run had no changes. */
+  lastImportUid: notInHistory(maybe(text)),
+  /** The rows that the last run refused. */
+  refusedCount: notInHistory(count),
+})
+export type Source = RecordOf<typeof Source>
+
+/** One run of a source, as it was planned. */
+export const SourceRun = record({
+  name: text,
+  /** The source as the planner saw it; null and 0 if it did not exist. The run is refused if that is outdated. */
+  id: maybe(count),
+  lastRunRevision: count,
+  /** These three replace the source's values. */
+  format: text,
+  accounts: texts,
+  expectedIntervalMs: maybe(count),
+  /** The rows that the plan refuses. */
+  refusedCount: count,
+})
+export type SourceRun = RecordOf<typeof SourceRun>
