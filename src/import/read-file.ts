@@ -12,7 +12,12 @@ import { commentsOf, tableFormats, textFormatOf } from './formats/formats.js'
 import { isOwnTable, ownJson, ownTable, readOwnTables } from './formats/ipam-export.js'
 import { readOwnText } from './formats/ipam-export-text.js'
 import { pagingKeyOf } from './formats/json.js'
-import { notRead, refuseOtherKind } from './formats/unsupported-formats.js'
+import {
+  notRead,
+  refuseMessageBeforeJson,
+  refuseOtherDump,
+  refuseOtherKind,
+} from './formats/unsupported-formats.js'
 import { JoinedText } from './joined-text.js'
 import { OTHER_ROWS_MAX } from './limits.js'
 import type { Listing } from './listing.js'
@@ -188,6 +193,7 @@ function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter
     rows.unreadTitles,
     rows.unreadKeys,
     rows.unknownStatuses,
+    rows.mentions.unplaced,
   ])
     notes.push(...list.notes)
   if (accounts.servers.length > 0)
@@ -231,6 +237,7 @@ function requireRows(kind: string, rows: RowEmitter): void {
 /** @returns the name of the detected format */
 function readText(text: string, rows: RowEmitter, cloudFormat?: TextFormat): string {
   const isMarkdown = MARKDOWN_RULE.test(text)
+  refuseMessageBeforeJson(text)
   if (!isMarkdown) refuseOtherKind(text)
   const format = textFormatOf(text)
   if (format !== undefined) {
@@ -238,12 +245,14 @@ function readText(text: string, rows: RowEmitter, cloudFormat?: TextFormat): str
     rows.listing.isPaginated = pagingKey !== null
     const reader = format.kind === cloudFormat?.kind ? cloudFormat : format
     reader.read(text, rows)
-    rows.accounts.checkText(text, commentsOf(format, text))
+    rows.accounts.checkText(text, commentsOf(format, text), format.quotable)
     if (format === ownJson) return format.kind
     if (pagingKey !== null) rows.notes.push([clause('row-one-page', { key: pagingKey })])
-    if (!KINDS_WITHOUT_MENTIONS.test(format.kind)) rows.mentions.scanText(text)
+    if (!KINDS_WITHOUT_MENTIONS.test(format.kind))
+      rows.mentions.scanText(format.quotable?.(text) ?? text)
     return format.kind
   }
+  if (!isMarkdown) refuseOtherDump(text)
   if (!isMarkdown && XML.test(text)) throw notRead('XML of an unknown program')
   const sheet = readDelimitedText(text)
   const tableFormat = tableFormats.find(({ recognizes }) => recognizes(sheet.rows))

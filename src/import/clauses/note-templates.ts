@@ -30,6 +30,9 @@ export const noteTemplates = {
     "The old server's addresses (--old-server) are not used: only a dnsmasq file needs them.",
   'row-files-read': 'Included files that were read: {names}.',
   'row-in-files': 'In {names}:',
+  'row-octets-unplaced':
+    'Last octets that are not reserved, as they cannot be tied to one network: {names}.',
+  'row-tables-left-out': 'Tables that have data and are left out: {names}.',
   'row-one-page':
     "The file is only one page of a longer list, as its '{key}' shows: import the other pages too.",
   'row-networks-guessed':

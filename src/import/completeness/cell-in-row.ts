@@ -5,6 +5,7 @@ import { readDateCell } from '../cells/date-cell.js'
 import { excerptOf } from '../cells/field-limits.js'
 import { readMac } from '../cells/mac-cell.js'
 import { statusFromHostname, statusOf } from '../cells/status-words.js'
+import { readTags } from '../cells/tags-cell.js'
 import type { ColumnUse } from '../choices.js'
 import type { AddressItem, Item, NetworkItem, NumberItem, ParsedRow, RangeItem } from '../rows.js'
 import { networkOf } from '../tables/network-lines.js'
@@ -61,7 +62,7 @@ const tests: { readonly [Use in ColumnUse]?: Test } = {
   vrf: (text, item) => vrfOf(text) === null || (item.vrf ?? item.name) === text,
   domain: (text, item) =>
     /^default$/i.test(text) || (item.vlanId ? item.vlan?.pool : item.pool) === text,
-  tags: (_, item, line) => line.tags.every(tag => item.tags?.includes(tag)),
+  tags: (text, item) => readTags(text)?.every(tag => item.tags?.includes(tag)) ?? false,
   site: (text, item) => item.labels?.site === text,
   tenant: (text, item) => item.labels?.tenant === text,
   expires(text, item, line) {

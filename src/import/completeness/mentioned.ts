@@ -6,11 +6,13 @@ import { readAddress } from '../cells/address-cell.js'
 import { excerptOf } from '../cells/field-limits.js'
 import { statusFromHostname } from '../cells/status-words.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
+import { NameList } from '../name-list.js'
 import type { ParsedRow, Place, SkippedRow } from '../rows.js'
 import type { FileColumn } from '../tables/file-columns.js'
 import { type Sheet, textOf } from '../tables/sheet.js'
 import { addressesIn, type Mention, NEVER_INVENTORY, networkOfMention } from './address-finder.js'
 import { AddressSet } from './address-set.js'
+import { LastOctetContext } from './last-octets.js'
 
 /** An address, or a range if it has a `last`. */
 export type Mentioned = Place & {
@@ -57,6 +59,7 @@ export class FileMentions {
   readonly #freeRows = new Map<string | null, AddressSet>()
   readonly #skippedRows = new Map<string | null, Set<number>>()
   readonly #found = new Map<string, Mentioned>()
+  readonly unplaced = new NameList('row-octets-unplaced')
   /** Whether the file has more than fit. */
   isCut = false
 
@@ -109,7 +112,7 @@ export class FileMentions {
       const sheet = sheets.length > 1 ? name : null
       /** By index, the nearest header above. Tables may stand below or beside each other. */
       const heads: FileColumn[] = []
-      let titleNetwork: string | null = null
+      const context = new LastOctetContext()
       for (const { row, cells } of rows) {
         const texts = cells.map(textOf)
         if (this.#skippedRows.get(sheet)?.has(row)) continue
@@ -121,9 +124,9 @@ export class FileMentions {
           const source = { sheet, row, column: head ? null : (heads[at]?.title ?? null) }
           this.#scan(source, text, false)
           if (MAY_HAVE_LAST_OCTET.test(text))
-            this.#scanLastOctets(source, text, firstIpv4In(texts) ?? titleNetwork)
+            this.#scanLastOctets(source, text, context.nearAddress(texts))
         }
-        if (texts.filter(Boolean).length === 1) titleNetwork = firstIpv4In(texts) ?? titleNetwork
+        context.enter(texts)
       }
     }
   }
@@ -155,9 +158,13 @@ export class FileMentions {
   /** @param near an address with the same first three octets */
   #scanLastOctets(source: Source, text: string, near: string | null): void {
     const rangeEnds = new Set(Array.from(stretchesIn(text), ({ last }) => last))
-    for (const [, from = '', to] of near === null ? [] : text.matchAll(LAST_OCTETS)) {
-      const first = withLastOctet(near ?? '', from)
-      const last = to === undefined ? null : withLastOctet(near ?? '', to)
+    for (const [written, from = '', to] of text.matchAll(LAST_OCTETS)) {
+      if (near === null) {
+        this.unplaced.add(written)
+        continue
+      }
+      const first = withLastOctet(near, from)
+      const last = to === undefined ? null : withLastOctet(near, to)
       // In `10.0.0.2-.99`, the last octet is not a mention of a single address.
       if (first !== null && last === null && rangeEnds.has(first)) continue
       if (first !== null && !this.#isFree(source, first))
@@ -226,11 +233,4 @@ export function* stretchesIn(text: string): Generator<Stretch> {
 
 function withLastOctet(ip: string, octet: string): string | null {
   return ip.includes(':') ? null : readAddress(ip.replace(/\d+$/, octet))
-}
-
-function firstIpv4In(texts: readonly string[]): string | null {
-  for (const text of texts)
-    for (const { ip } of addressesIn(text))
-      if (!ip.includes(':') && !NEVER_INVENTORY.test(ip)) return ip
-  return null
 }

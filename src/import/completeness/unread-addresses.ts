@@ -126,9 +126,12 @@ export class Accounts {
     this.#bytes += Buffer.byteLength(JSON.stringify(this.#lines.at(-1)))
   }
 
-  /** @param comments matches the format's comments, and in its first group the strings that only look like one */
-  checkText(text: string, comments: RegExp): void {
-    const lines = text.replace(comments, (all, kept) => kept ?? all.replace(/.+/g, ' '))
+  /**
+   * @param comments matches the format's comments, and in its first group the strings that only look like one
+   * @param quotable removes the format's secrets
+   */
+  checkText(text: string, comments: RegExp, quotable = (all: string): string => all): void {
+    const lines = quotable(text.replace(comments, (all, kept) => kept ?? all.replace(/.+/g, ' ')))
     for (let [row, start] = [1, 0]; start < lines.length; row++) {
       const end = lines.indexOf('\n', start) + 1 || lines.length
       const above = () => lines.slice(Math.max(0, start - OPTION_CHARACTERS), start)

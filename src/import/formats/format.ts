@@ -11,6 +11,8 @@ export type TextFormat = {
   recognizes(text: string): boolean
   /** @throws FileRefused */
   read(text: string, rows: RowEmitter): void
+  /** For a format with secrets: the text with all its lines and addresses, but nothing else that must not be quoted. */
+  quotable?(text: string): string
   /** For a cloud's JSON: a `read` that places each file's networks by what all these parsed files contain. */
   forListing?(documents: readonly unknown[]): TextFormat['read']
 }

@@ -14,6 +14,8 @@ import { isFilled, isObject, type JsonObject, parseJson } from './json-values.js
 const DEPTH_MAX = 16
 const PAGING = /^(?:count|next|previous)$/
 const VRF_KEY = /^vrf(?:[_-]?name)?$/i
+const RESERVED_KEY = /^(?:reservations|reserved)$/i
+const HOST_MEANINGS: readonly ColumnMeaning[] = ['hostname', 'mac', 'clientId', 'status']
 const STARTS_AS_ADDRESS = /^(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{4}:[0-9a-f]{0,4}:)/i
 
 /** YAML in one line, which has no quotes around its keys: `[{address: 10.0.0.5}]`. */
@@ -84,7 +86,8 @@ function collect(value: unknown, place: Place, found: Found): boolean {
   // Ansible's `vars` name the servers that a group uses, not its members.
   if (typeof value !== 'object' || value === null || place.depth > DEPTH_MAX || key === 'vars')
     return false
-  const records = [...recordsIn(value), ...plainAddressesIn(key, value)]
+  const listed = [...recordsIn(value), ...plainAddressesIn(key, value)]
+  const records = RESERVED_KEY.test(key) ? listed.map(asReserved) : listed
   if (records.length === 0) return collectBelow(value, place, found)
   const list = found.lists.get(key) ?? { objects: [], parents: new Set() }
   found.lists.set(key, list)
@@ -92,7 +95,7 @@ function collect(value: unknown, place: Place, found: Found): boolean {
   for (const record of records) {
     const vrf = vrfIn(record) ?? place.vrf
     // A network may contain a list of its hosts, which becomes a table of its own. Other nested values stay cells.
-    const nested = Object.keys(record).filter(name => recordsIn(record[name]).length > 0)
+    const nested = Object.keys(record).filter(name => isNestedList(name, record[name]))
     for (const name of nested)
       collect(record[name], { path: [...place.path, name], depth: place.depth + 1, vrf }, found)
     const cells =
@@ -102,6 +105,28 @@ function collect(value: unknown, place: Place, found: Found): boolean {
     list.objects.push(isFilled(vrf) ? { ...cells, ...vrf } : cells)
   }
   return true
+}
+
+function isNestedList(key: string, value: unknown): boolean {
+  if (typeof value !== 'object' || value === null || meaningOf(key) === 'tags') return false
+  return (
+    recordsIn(value).length > 0 ||
+    (RESERVED_KEY.test(key) && plainAddressesIn(key, value).length > 0)
+  )
+}
+
+/** A record with a name or a MAC address stays a host, because DHCP servers call their fixed addresses reservations. */
+function asReserved(record: JsonObject): JsonObject {
+  const meanings = new Set(
+    Object.keys(record)
+      .filter(key => isFilled(record[key]))
+      .map(meaningOf),
+  )
+  if (!meanings.has('address') || HOST_MEANINGS.some(meaning => meanings.has(meaning)))
+    return record
+  const { reason, ...others } = record
+  const hasOnlyReason = reason !== undefined && !meanings.has('description')
+  return { ...(hasOnlyReason ? { ...others, description: reason } : record), status: 'reserved' }
 }
 
 function collectBelow(value: object, { path, depth, vrf: outer }: Place, found: Found): boolean {
@@ -153,7 +178,8 @@ function recordsIn(value: unknown): JsonObject[] {
 function plainAddressesIn(key: string, value: object): JsonObject[] {
   const meaning = key === '' ? 'address' : meaningOf(key)
   if (key === '' && hasAddressKey(value)) return [value as JsonObject]
-  if (meaning !== 'address' && meaning !== 'network' && key !== 'hosts') return []
+  if (meaning !== 'address' && meaning !== 'network' && key !== 'hosts' && !RESERVED_KEY.test(key))
+    return []
   const entries = Object.entries(value)
   if (hasAddressKey(value) || !entries.every(([, child]) => isAddressText(child))) return []
   return entries.map(([name, ip]) => (Array.isArray(value) ? { ip } : { name, ip }))
@@ -187,11 +213,19 @@ function sheetOf(name: string | null, objects: readonly JsonObject[]): Sheet {
   const keys = [...new Set(objects.flatMap(object => Object.keys(object)))]
   if (keys.length > COLUMNS_MAX)
     throw tooLarge(`has more than ${COLUMNS_MAX} different keys in one list`)
+  const tagKeys = new Set(keys.filter(key => meaningOf(key) === 'tags'))
   const lines = objects.map((object, at) => ({
     row: at + 1,
-    cells: keys.map(key => cellOf(object[key])),
+    cells: keys.map(key => (tagKeys.has(key) ? tagsCellOf(object[key]) : cellOf(object[key]))),
   }))
   return { name, rows: SheetRows.of([{ row: 0, cells: keys }, ...lines]) }
+}
+
+/** A map of tags stays whole, even if one of them is called `name`. */
+function tagsCellOf(value: unknown): Cell {
+  if (isObject(value)) return JSON.stringify(value)
+  const isPair = (one: unknown): boolean => isObject(one) && ('key' in one || 'Key' in one)
+  return Array.isArray(value) && value.some(isPair) ? JSON.stringify(value) : cellOf(value)
 }
 
 /** Flattens a value to a cell; a nested object becomes its display name. */

@@ -9,7 +9,7 @@ import { NameList } from '../name-list.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { Fields } from '../rows.js'
 import type { TextFormat } from './format.js'
-import { type Record, tablesOf } from './sql.js'
+import { onlyAddresses, type Record, tablesOf } from './sql.js'
 
 const wantedTables = [
   'subnets',
@@ -38,6 +38,7 @@ export const phpipamDump: TextFormat = {
     /(?:CREATE TABLE(?: IF NOT EXISTS)?|(?:INSERT|IGNORE|REPLACE) INTO) (?:\S+\.)?[`"]?ipaddresses\b/i.test(
       text,
     ),
+  quotable: onlyAddresses,
   read(text, rows) {
     const tables = tablesOf(text, wantedTables, rows)
     const indexBy = (table: string, key: string) =>
@@ -80,6 +81,7 @@ export const phpipamDump: TextFormat = {
         vrf: vrfOf(subnet),
         cidr,
         description,
+        ...(subnet.get('isPool') === '1' && { allUsable: true }),
         vlanId: vlan?.fields.parse('number', text => readVlan(text).id) ?? null,
         customFields: filled({ vlan_name: vlan?.get('name') }),
         location: locations.get(subnet.get('location') ?? '')?.get('name') ?? null,

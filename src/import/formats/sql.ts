@@ -1,5 +1,8 @@
 // Extracts the rows of selected tables from mysqldump output.
+import { addressesIn } from '../completeness/address-finder.js'
+import { NameList } from '../name-list.js'
 import type { RowEmitter } from '../row-emitter.js'
+import { unescaped } from '../tables/table-row.js'
 import { ReadFields } from './read-fields.js'
 
 /** One table row; `row` is its line number in the dump. */
@@ -9,9 +12,9 @@ export class Record {
     readonly fields: ReadFields,
   ) {}
 
-  /** @returns null if the value is NULL or empty */
+  /** phpIPAM stores its texts with HTML entities. @returns null if the value is NULL or empty */
   get(name: string): string | null {
-    return this.fields.get(name) || null
+    return unescaped(this.fields.get(name) ?? '') || null
   }
 }
 
@@ -25,6 +28,10 @@ const LITERAL =
     .source
 const VALUE = new RegExp(`${GAP}${LITERAL}${GAP}([,)])`, 'iy')
 const TUPLE_START = new RegExp(`${GAP}(?:,${GAP})?\\(`, 'y')
+const RANGE_JOINT = /^ ?(?:-|\u2013|bis|to) ?$/
+/** As in `10.0.0.2-99`. */
+const RANGE_END = /^ ?(?:-|\u2013|bis|to) ?\.?\d{1,3}(?![\w/]|\.\d)/
+const RANGE_END_CHARACTERS = 12
 
 /** The records of the wanted tables, in file order. What cannot be read of them is reported. */
 export function tablesOf(
@@ -34,6 +41,7 @@ export function tablesOf(
 ): Map<string, Record[]> {
   const tables = new Map<string, Record[]>(wanted.map(table => [table, []]))
   const columns = new Map<string, string[]>()
+  const skipped = new NameList('row-tables-left-out')
   const lineAt = lineCounter(text)
   const statements = [...text.matchAll(STATEMENT)]
   for (const [at, { 0: head, 1: create, 2: table = '', index }] of statements.entries()) {
@@ -41,7 +49,8 @@ export function tablesOf(
     const body = text.slice(from, statements[at + 1]?.index)
     const records = tables.get(table)
     if (records === undefined) {
-      // The report of unread lines must not quote users, passwords or logs.
+      if (create === undefined) skipped.add(table)
+      // The addresses in logs and settings are not inventory.
       const [first, last] = [lineAt(index), lineAt(from + body.length - 1)]
       for (let row = first; row <= last; row++) {
         rows.irrelevant(row)
@@ -56,10 +65,12 @@ export function tablesOf(
     } else {
       const [opening = '', list = ''] = /^([^']*?)\bVALUES?\b(?![`"])/i.exec(body) ?? []
       const names = list.match(/[^\s,()`"]+/g) ?? columns.get(table) ?? []
+      let number = 0
       for (const { offset, texts } of tuplesOf(body, opening.length)) {
+        number++
         const row = lineAt(from + offset)
         if (texts?.length !== names.length)
-          rows.unread(row, `${table}: ${body.slice(offset, offset + 100)}`)
+          rows.unread(row, `${table}: row ${number} of this statement cannot be read`)
         else
           records.push(
             new Record(
@@ -70,7 +81,27 @@ export function tablesOf(
       }
     }
   }
+  rows.notes.push(...skipped.notes)
   return tables
+}
+
+/** Reduces each line to its table's name and its addresses. Any column may hold a secret, even a custom one. */
+export function onlyAddresses(text: string): string {
+  let table = ''
+  const lines = text.split('\n').map(line => {
+    const [statement] = line.matchAll(STATEMENT)
+    table = statement?.[2] ?? table
+    let kept = ''
+    let from = 0
+    for (const { at, end } of addressesIn(line)) {
+      const isRangeEnd = from > 0 && RANGE_JOINT.test(line.slice(from, at))
+      const lastOctet = RANGE_END.exec(line.slice(end, end + RANGE_END_CHARACTERS))?.[0] ?? ''
+      kept += `${isRangeEnd ? '-' : ' … '}${line.slice(at, end)}${lastOctet}`
+      from = end
+    }
+    return kept === '' ? '' : `${table}:${kept}`
+  })
+  return lines.join('\n')
 }
 
 /** The values of each `(…)` after VALUES, with the tuple's offset. It ends at one that cannot be read, whose `texts` is null. */

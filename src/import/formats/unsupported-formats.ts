@@ -25,6 +25,10 @@ const otherKinds: readonly (readonly [name: string, sign: RegExp])[] = [
   ['a BIND configuration and not a zone', /^zone "[^"]+"(?: IN)? \{/im],
 ]
 
+const SQL_STATEMENT = /^(?:CREATE TABLE(?: IF NOT EXISTS)?|INSERT INTO) \S+ ?(?:\(|VALUES)/
+const COMMAND_MESSAGE = /^(?:WARNING|ERROR): /
+const JSON_START = /^(?:\[ ?)?(?:$|\]$|\{ ?(?:$|"))/
+
 /** @throws FileRefused */
 export function refuseOtherKind(text: string): void {
   const lines = firstLines(text)
@@ -33,6 +37,23 @@ export function refuseOtherKind(text: string): void {
   const start = lines.join('\n')
   const [name] = otherKinds.find(([, sign]) => sign.test(start)) ?? []
   if (name !== undefined) throw notRead(name)
+}
+
+/** Read as a table, a dump would be quoted with its passwords. @throws FileRefused */
+export function refuseOtherDump(text: string): void {
+  if (firstLines(text).some(line => SQL_STATEMENT.test(line)))
+    throw notRead("an SQL dump that lacks phpIPAM's table ipaddresses")
+}
+
+/** A command's warnings get into its output with `2>&1`. @throws FileRefused */
+export function refuseMessageBeforeJson(text: string): void {
+  const lines = firstLines(text)
+  const at = lines.findIndex(line => !COMMAND_MESSAGE.test(line))
+  if (at > 0 && JSON_START.test(lines[at] ?? ''))
+    throw new FileRefused(
+      'file-not-readable',
+      "The JSON is preceded by a warning or an error message. Save only the command's standard output.",
+    )
 }
 
 export function notRead(name: string): FileRefused {

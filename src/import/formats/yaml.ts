@@ -34,14 +34,18 @@ function parseYaml(text: string): unknown {
     )
   try {
     // The failsafe schema keeps every value as it is written, so a MAC made of digits stays text.
-    const options = {
+    const documents = library().parseAllDocuments(text, {
       schema: 'failsafe',
+      customTags: ['null'],
       merge: true,
       uniqueKeys: false,
       logLevel: 'error',
-    } as const
+    })
+    const [fault] = documents.flatMap(({ errors }) => errors)
+    if (fault !== undefined) throw fault
+    const values = documents.map(one => one.toJS())
     // The round trip through JSON throws on a circular YAML alias.
-    return JSON.parse(JSON.stringify(library().parse(text, options)))
+    return JSON.parse(JSON.stringify(values.length === 1 ? values[0] : values))
   } catch (error) {
     const [why = ''] = (error as Error).message.split('\n')
     throw new FileRefused('file-not-readable', `The YAML cannot be read: ${why.replace(/:$/, '')}.`)

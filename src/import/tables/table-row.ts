@@ -2,6 +2,7 @@
 
 import { keyOfTag } from '../cells/field-limits.js'
 import { type Status, statusInColumn } from '../cells/status-words.js'
+import { readTags } from '../cells/tags-cell.js'
 import { readVlan, type Vlan } from '../cells/vlan-cell.js'
 import { normalizeWord } from '../cells/words.js'
 import type { Fields, Labelled } from '../rows.js'
@@ -146,9 +147,7 @@ export class TableRow {
   }
 
   get tags(): string[] {
-    if (this.text('tags') === '') return []
-    const tags = this.text('tags').split(/[,;]/)
-    return tags.map(tag => tag.trim()).filter(tag => tag !== '')
+    return this.text('tags') === '' ? [] : (readTags(this.text('tags')) ?? [])
   }
 }
 
