@@ -176,3 +176,23 @@ reservations:
     'address 10.0.0.51 hostname=printer',
   ])
 })
+
+t.test("a plan in JSON is not taken for Kea's reservations", async t => {
+  const reservations = [{ address: '10.0.0.50' }]
+  t.same(summarizeRows(JSON.stringify({ reservations })), ['reservation 10.0.0.50'])
+  t.same(summarizeRows(JSON.stringify({ subnets: [{ subnet: '10.0.0.0/24' }], reservations })), [
+    'network 10.0.0.0/24',
+    'reservation 10.0.0.50',
+  ])
+})
+
+t.test("files from PowerShell's > are read like any others", async t => {
+  const files = { subnets, vpcs, none: '[]' }
+  const named = Object.entries(files).map(([name, text]) => ({
+    name,
+    bytes: Buffer.from(`\ufeff${text}\r\n`, 'utf16le'),
+  }))
+  const rows: ParsedRow[] = []
+  readFiles(named, withSource, row => rows.push(row))
+  t.same(rows, readAll(files, withSource).rows)
+})

@@ -25,18 +25,26 @@ type KeaSubnet = Subnet & { readonly levels: readonly JsonObject[] }
 const SERVER = /"Dhcp[46]"\s*:\s*\{/
 /** What shows that a part of a configuration is Kea's. */
 const PART =
-  /"(?:subnet[46]|reservations|option-data|pd-pools|pools)"\s*:\s*\[|"(?:hw-address|duid|flex-id|circuit-id)"\s*:|\{\s*"pool"\s*:\s*"[\da-f]+[.:]/
+  /"(?:subnet[46]|option-data|pd-pools|pools)"\s*:\s*\[|"(?:hw-address|duid|flex-id|circuit-id)"\s*:|\{\s*"pool"\s*:\s*"[\da-f]+[.:]/
+/** A hand-written plan has `reservations` too, so that key counts only together with one of these. */
+const RESERVATIONS = /"reservations"\s*:\s*\[/
+const BESIDE_RESERVATIONS = /"(?:subnet|ip-address(?:es)?|client-id|prefixes)"\s*:|<\?include/
+/** Lists that a hand-written plan has, and Kea does not. */
+const PLAN = /"(?:networks|subnets)"\s*:\s*\[/
 /** The members that lead to subnets and reservations. */
 const LISTS = ['arguments', 'Dhcp4', 'Dhcp6', 'subnet4', 'subnet6', 'shared-networks']
 /** Kea's `<?include "file"?>`, which may replace an object member, an array element or a value. */
 const INCLUDE = /(:\s*)?<\?include\s+"([^"\n]*)"\s*\?>\s*(,)?/g
 
+function isPart(text: string): boolean {
+  // The answer to `lease4-get-all` has `hw-address` too.
+  if (text.includes('"valid-lft"') || PLAN.test(text)) return false
+  return PART.test(text) || (RESERVATIONS.test(text) && BESIDE_RESERVATIONS.test(text))
+}
+
 export const keaConfig: TextFormat = {
   kind: 'kea-config',
-  // The answer to `lease4-get-all` has `hw-address` too.
-  recognizes: text =>
-    /^\s*[{[#/",<]/.test(text) &&
-    (SERVER.test(text) || (PART.test(text) && !text.includes('"valid-lft"'))),
+  recognizes: text => /^\s*[{[#/",<]/.test(text) && (SERVER.test(text) || isPart(text)),
   read(text, rows) {
     const site = new Site<KeaSubnet>(rows)
     const withoutIncludes = (code: string) =>
