@@ -48,13 +48,19 @@ type Found = {
   /** The objects of all lists with the same key, wherever they are nested, and the keys under which those stand. */
   readonly lists: Map<string, { readonly objects: JsonObject[]; readonly parents: Set<string> }>
   readonly unreadKeys: NameList
+  /** Only a source reads such a list as reservations. Scripts that import without one expect allocations. */
+  readonly isReservedKey: (key: string) => boolean
 }
 /** `path` has the keys that lead to a value. `vrf` is the one that the objects around it name. */
 type Place = { readonly path: readonly string[]; readonly depth: number; readonly vrf: JsonObject }
 
 /** @throws FileRefused */
 export function readLists(document: unknown, rows: RowEmitter): void {
-  const found: Found = { lists: new Map(), unreadKeys: rows.unreadKeys }
+  const found: Found = {
+    lists: new Map(),
+    unreadKeys: rows.unreadKeys,
+    isReservedKey: key => rows.choices.source !== null && RESERVED_KEY.test(key),
+  }
   const { lists } = found
   collect(document, { path: [], depth: 0, vrf: {} }, found)
   if (lists.size === 0) {
@@ -86,8 +92,8 @@ function collect(value: unknown, place: Place, found: Found): boolean {
   // Ansible's `vars` name the servers that a group uses, not its members.
   if (typeof value !== 'object' || value === null || place.depth > DEPTH_MAX || key === 'vars')
     return false
-  const listed = [...recordsIn(value), ...plainAddressesIn(key, value)]
-  const records = RESERVED_KEY.test(key) ? listed.map(asReserved) : listed
+  const listed = [...recordsIn(value), ...plainAddressesIn(key, value, found)]
+  const records = found.isReservedKey(key) ? listed.map(asReserved) : listed
   if (records.length === 0) return collectBelow(value, place, found)
   const list = found.lists.get(key) ?? { objects: [], parents: new Set() }
   found.lists.set(key, list)
@@ -95,7 +101,7 @@ function collect(value: unknown, place: Place, found: Found): boolean {
   for (const record of records) {
     const vrf = vrfIn(record) ?? place.vrf
     // A network may contain a list of its hosts, which becomes a table of its own. Other nested values stay cells.
-    const nested = Object.keys(record).filter(name => isNestedList(name, record[name]))
+    const nested = Object.keys(record).filter(name => isNestedList(name, record[name], found))
     for (const name of nested)
       collect(record[name], { path: [...place.path, name], depth: place.depth + 1, vrf }, found)
     const cells =
@@ -107,11 +113,11 @@ function collect(value: unknown, place: Place, found: Found): boolean {
   return true
 }
 
-function isNestedList(key: string, value: unknown): boolean {
+function isNestedList(key: string, value: unknown, found: Found): boolean {
   if (typeof value !== 'object' || value === null || meaningOf(key) === 'tags') return false
   return (
     recordsIn(value).length > 0 ||
-    (RESERVED_KEY.test(key) && plainAddressesIn(key, value).length > 0)
+    (found.isReservedKey(key) && plainAddressesIn(key, value, found).length > 0)
   )
 }
 
@@ -175,11 +181,12 @@ function recordsIn(value: unknown): JsonObject[] {
 /**
  * Accepts `["10.0.0.1"]` and `{web1: "10.0.0.1"}`, but only at the top level or under a key such as `ips` or `hosts`.
  */
-function plainAddressesIn(key: string, value: object): JsonObject[] {
+function plainAddressesIn(key: string, value: object, found: Found): JsonObject[] {
   const meaning = key === '' ? 'address' : meaningOf(key)
   if (key === '' && hasAddressKey(value)) return [value as JsonObject]
-  if (meaning !== 'address' && meaning !== 'network' && key !== 'hosts' && !RESERVED_KEY.test(key))
-    return []
+  const listsAddresses =
+    meaning === 'address' || meaning === 'network' || key === 'hosts' || found.isReservedKey(key)
+  if (!listsAddresses) return []
   const entries = Object.entries(value)
   if (hasAddressKey(value) || !entries.every(([, child]) => isAddressText(child))) return []
   return entries.map(([name, ip]) => (Array.isArray(value) ? { ip } : { name, ip }))

@@ -169,7 +169,7 @@ reservations:
   - {address: 10.0.0.50, reason: firewall}
   - {address: 10.0.0.51, hostname: printer}
 `
-  t.same(summarizeRows(yaml), [
+  t.same(summarizeRows(yaml, { source: 'git' }), [
     'network 10.0.0.0/24 labels=site:hamburg location=hamburg tags=name=lan vlanId=10',
     'reservation 10.0.0.60',
     'reservation 10.0.0.50 description=firewall',
@@ -179,11 +179,13 @@ reservations:
 
 t.test("a plan in JSON is not taken for Kea's reservations", async t => {
   const reservations = [{ address: '10.0.0.50' }]
-  t.same(summarizeRows(JSON.stringify({ reservations })), ['reservation 10.0.0.50'])
-  t.same(summarizeRows(JSON.stringify({ subnets: [{ subnet: '10.0.0.0/24' }], reservations })), [
-    'network 10.0.0.0/24',
-    'reservation 10.0.0.50',
-  ])
+  t.same(summarizeRows(JSON.stringify({ reservations })), ['address 10.0.0.50'], 'without a source')
+  t.same(
+    summarizeRows(JSON.stringify({ subnets: [{ subnet: '10.0.0.0/24' }], reservations }), {
+      source: 'git',
+    }),
+    ['network 10.0.0.0/24', 'reservation 10.0.0.50'],
+  )
 })
 
 t.test("files from PowerShell's > are read like any others", async t => {
