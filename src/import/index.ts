@@ -28,10 +28,14 @@ export {
   type RehearsedPlan,
   rehearsedPlan,
 } from './plan/rehearsed-plan.js'
+export { type ListingFault, ListingRefused, requireFittingListing } from './plan/sources/guards.js'
+export { reportsDifference } from './plan/sources/source-plan.js'
+export type { SourceEntry, SourceTerms } from './plan/sources/types.js'
 export { type Reason, reasonOf, type ShownRow, unpackRows } from './plan/stored-rows.js'
 export {
   type FieldChange,
   type Holder,
+  importResults,
   type MergeMode,
   mergeModes,
   type NumberPoolView,
@@ -40,6 +44,7 @@ export {
   type PlanOptions,
   type RowResult,
   results,
+  sourceResults,
 } from './plan/types.js'
 export type { NamedFile } from './read-files.js'
 export { type PackedDhcp, readInProcess } from './read-in-process.js'

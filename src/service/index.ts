@@ -208,6 +208,14 @@ export { readNameAddresses } from './imports/name-addresses.js'
 export { rehearseUndo } from './imports/rehearse-undo.js'
 export type { ListedLoss } from './imports/row-losses.js'
 export {
+  notableRows,
+  planSourceRun,
+  type RunKeys,
+  type RunRequest,
+  sourceToRun,
+  type UnchangedRun,
+} from './imports/source-run.js'
+export {
   type ImportMetadata,
   planImport,
   planOfEarlierTry,

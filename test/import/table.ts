@@ -14,6 +14,8 @@ import { isAsExpected, samples, samplesFolder } from './samples.js'
 /** The state of a new, empty cluster. */
 const emptyState: PlanningState = {
   hasModelVersion: true,
+  hasCloudFlag: true,
+  surroundings: () => ({ exact: null, containing: [], inside: [] }),
   hasAccessVersion: true,
   hasZoneVersion: true,
   hasDhcpVersion: true,

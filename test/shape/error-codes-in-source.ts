@@ -52,7 +52,15 @@ const readers: { readonly [path: string]: readonly Reader[] } = {
   'lists/capped-file.ts': [text => codesIn(text, /'(file-[\w-]+)'/g, 413)],
   'malformed-request.ts': [text => errorsIn(text, /\[\s*(\d+),\s*'[^']+',\s*'([\w-]+)'/g)],
   'request/ids.ts': [text => codesIn(text, /^ {2}(\w+): '\w+-',$/gm, 404, '-not-found')],
-  'surfaces/main/imports/imports.ts': [
+  'surfaces/main/imports/source-runs.ts': [
+    () =>
+      codesIn(
+        [...textsIn('src/import/plan/sources', 'guards.ts').values()].join(),
+        /\| '(.+)'/g,
+        422,
+      ),
+  ],
+  'surfaces/main/imports/imports-parse.ts': [
     () => codesIn(textsIn('src/import', 'refusal.ts').get('refusal.ts') ?? '', /\| '(.+)'/g, 422),
   ],
   'surfaces/main/transactions/transaction-steps.ts': [passesOn],

@@ -214,6 +214,15 @@ export const topics: readonly Topic[] = [
         'With status 422, the file to import exceeds a [limit](limits.md#files); split the file into parts. With status 413, a workbook or PDF needs too much memory, or a cell is too long for a workbook; request CSV or fewer rows.',
       'file-too-slow':
         'Reading or writing the file exceeded the [time limit](limits.md#files). The remedies are the same as for `file-too-large`.',
+      'listing-paginated': "A source's listing is one page of a longer list. Fetch the whole list.",
+      'listing-other-format':
+        'The listing has another format than the earlier runs of its source. Use another source, or forget this one and adopt its entries again.',
+      'listing-other-account':
+        'The listing has networks of another cloud account than the earlier runs of its source. Check the credentials with which it was made.',
+      'listing-matches-nothing':
+        "The listing has none of the source's entries, as one from another region would. If it is correct, repeat the run with `--force`.",
+      'listing-lacks-too-much':
+        "More than five of the source's entries, and more than 20% of them, would become missing. If the listing is correct, repeat the run with `--force`.",
       'backup-under-way': 'This node is already sending a backup. Wait, or use another node.',
       'other-cluster': 'The backup that was reported as verified belongs to another cluster.',
       'no-room':

@@ -1377,6 +1377,7 @@ export type Paths = {
       answer: {
         readonly id: string
         readonly name: string | null
+        readonly source?: string | undefined
         readonly kind: string
         readonly encoding: string | null
         readonly notes: ReadonlyArray<string>
@@ -1405,6 +1406,8 @@ export type Paths = {
           readonly same: number
           readonly 'left-out': number
           readonly refused: number
+          readonly missing?: number | undefined
+          readonly remove?: number | undefined
           readonly unread?: number | undefined
         }
         readonly unread_lines: ReadonlyArray<{
@@ -1435,6 +1438,7 @@ export type Paths = {
       answer: ReadonlyArray<{
         readonly id: string
         readonly name: string | null
+        readonly source?: string | undefined
         readonly kind: string
         readonly encoding: string | null
         readonly notes: ReadonlyArray<string>
@@ -1463,6 +1467,8 @@ export type Paths = {
           readonly same: number
           readonly 'left-out': number
           readonly refused: number
+          readonly missing?: number | undefined
+          readonly remove?: number | undefined
           readonly unread?: number | undefined
         }
         readonly unread_lines: ReadonlyArray<{
@@ -1497,6 +1503,7 @@ export type Paths = {
       answer: {
         readonly id: string
         readonly name: string | null
+        readonly source?: string | undefined
         readonly kind: string
         readonly encoding: string | null
         readonly notes: ReadonlyArray<string>
@@ -1525,6 +1532,8 @@ export type Paths = {
           readonly same: number
           readonly 'left-out': number
           readonly refused: number
+          readonly missing?: number | undefined
+          readonly remove?: number | undefined
           readonly unread?: number | undefined
         }
         readonly unread_lines: ReadonlyArray<{
@@ -1560,6 +1569,7 @@ export type Paths = {
       answer: {
         readonly id: string
         readonly name: string | null
+        readonly source?: string | undefined
         readonly kind: string
         readonly encoding: string | null
         readonly notes: ReadonlyArray<string>
@@ -1588,6 +1598,8 @@ export type Paths = {
           readonly same: number
           readonly 'left-out': number
           readonly refused: number
+          readonly missing?: number | undefined
+          readonly remove?: number | undefined
           readonly unread?: number | undefined
         }
         readonly unread_lines: ReadonlyArray<{
@@ -1659,7 +1671,15 @@ export type Paths = {
         id: string | number
       }
       query?: {
-        readonly result?: 'add' | 'change' | 'same' | 'left-out' | 'refused' | undefined
+        readonly result?:
+          | 'add'
+          | 'change'
+          | 'same'
+          | 'left-out'
+          | 'refused'
+          | 'missing'
+          | 'remove'
+          | undefined
         readonly stayed?: boolean | undefined
         readonly would_stay?: boolean | undefined
         readonly limit?: number | undefined
@@ -1671,7 +1691,7 @@ export type Paths = {
       answer: ReadonlyArray<{
         readonly row: number
         readonly sheet: string | null
-        readonly result: 'add' | 'change' | 'same' | 'left-out' | 'refused'
+        readonly result: 'add' | 'change' | 'same' | 'left-out' | 'refused' | 'missing' | 'remove'
         readonly type:
           | 'vrf'
           | 'network'
@@ -1709,6 +1729,7 @@ export type Paths = {
       answer: {
         readonly id: string
         readonly name: string | null
+        readonly source?: string | undefined
         readonly kind: string
         readonly encoding: string | null
         readonly notes: ReadonlyArray<string>
@@ -1737,6 +1758,8 @@ export type Paths = {
           readonly same: number
           readonly 'left-out': number
           readonly refused: number
+          readonly missing?: number | undefined
+          readonly remove?: number | undefined
           readonly unread?: number | undefined
         }
         readonly unread_lines: ReadonlyArray<{
@@ -1901,6 +1924,7 @@ export type Paths = {
       answer: {
         readonly id: string
         readonly name: string | null
+        readonly source?: string | undefined
         readonly kind: string
         readonly encoding: string | null
         readonly notes: ReadonlyArray<string>
@@ -1929,6 +1953,8 @@ export type Paths = {
           readonly same: number
           readonly 'left-out': number
           readonly refused: number
+          readonly missing?: number | undefined
+          readonly remove?: number | undefined
           readonly unread?: number | undefined
         }
         readonly unread_lines: ReadonlyArray<{
@@ -2767,6 +2793,45 @@ export type Paths = {
       }
       body: Api.SiteRename
       answer: Api.SiteRenamed
+    }
+  }
+  '/api/v1/sources/{name}/runs': {
+    POST: {
+      params: {
+        name: string | number
+      }
+      query?: {
+        readonly name?: string | undefined
+        readonly vrf?: string | undefined
+        readonly encoding?:
+          | 'utf-8'
+          | 'utf-16le'
+          | 'utf-16be'
+          | 'windows-1252'
+          | 'windows-1250'
+          | 'windows-1251'
+          | 'gb18030'
+          | 'big5'
+          | 'shift_jis'
+          | 'euc-kr'
+          | undefined
+        readonly existing?: 'fill' | 'overwrite' | 'keep' | undefined
+        readonly day_order?: 'day-first' | 'month-first' | undefined
+        readonly outside?: boolean | undefined
+        readonly zones?: boolean | undefined
+        readonly origin?: string | undefined
+        readonly leases?: boolean | undefined
+        readonly old_server?: string | undefined
+        readonly clear_empty?: boolean | undefined
+        readonly prune_after_seconds?: number | undefined
+        readonly expected_interval_seconds?: number | undefined
+        readonly adopt?: boolean | undefined
+        readonly force?: boolean | undefined
+        readonly preview?: boolean | undefined
+      }
+      file: Uint8Array
+      fileType?: string
+      answer: Api.SourceRun
     }
   }
   '/api/v1/teams': {

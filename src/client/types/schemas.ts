@@ -502,6 +502,10 @@ export type ChangeWebhookPatch = {
         | 'zone-key.*'
         | 'zone_key_created'
         | 'zone_key_deleted'
+        | 'source.*'
+        | 'source_created'
+        | 'source_updated'
+        | 'source_deleted'
         | 'site.*'
         | 'site_renamed'
         | 'reservation.*'
@@ -2665,6 +2669,10 @@ export type NewChangeWebhook = {
         | 'zone-key.*'
         | 'zone_key_created'
         | 'zone_key_deleted'
+        | 'source.*'
+        | 'source_created'
+        | 'source_updated'
+        | 'source_deleted'
         | 'site.*'
         | 'site_renamed'
         | 'reservation.*'
@@ -3116,6 +3124,7 @@ export type OfficeAuditEntry = {
     | 'zone'
     | 'record'
     | 'zone_key'
+    | 'source'
     | 'tag'
     | 'custom_field'
     | 'system_config'
@@ -3903,6 +3912,119 @@ export type SiteVlan = {
   readonly pool: string
   readonly value: number
   readonly name: string | null
+}
+
+export type SourceRun = {
+  readonly source: string
+  readonly differs: boolean
+  readonly summary: {
+    readonly add: number
+    readonly change: number
+    readonly same: number
+    readonly 'left-out': number
+    readonly refused: number
+    readonly missing?: number | undefined
+    readonly remove?: number | undefined
+    readonly unread?: number | undefined
+  }
+  readonly notes: ReadonlyArray<string>
+  readonly note_parts: ReadonlyArray<
+    ReadonlyArray<{
+      readonly code: string | null
+      readonly fields: { readonly [name: string]: unknown }
+      readonly text: string
+    }>
+  >
+  readonly unread_lines: ReadonlyArray<{
+    readonly row: number | null
+    readonly sheet: string | null
+    readonly text: string
+  }>
+  readonly rows: ReadonlyArray<{
+    readonly row: number
+    readonly sheet: string | null
+    readonly result: 'add' | 'change' | 'same' | 'left-out' | 'refused' | 'missing' | 'remove'
+    readonly type:
+      | 'vrf'
+      | 'network'
+      | 'address'
+      | 'range'
+      | 'reservation'
+      | 'number'
+      | 'tag'
+      | 'zone'
+      | 'record'
+      | 'hold'
+      | 'field'
+      | 'dhcp'
+    readonly value: string
+    readonly reason: string | null
+    readonly reason_parts: ReadonlyArray<{
+      readonly code: string | null
+      readonly fields: { readonly [name: string]: unknown }
+      readonly text: string
+    }>
+    readonly changes: ReadonlyArray<{
+      readonly field: string
+      readonly from: string | null
+      readonly to: string
+    }>
+    readonly cells: ReadonlyArray<string> | null
+  }>
+  readonly import: {
+    readonly id: string
+    readonly name: string | null
+    readonly source?: string | undefined
+    readonly kind: string
+    readonly encoding: string | null
+    readonly notes: ReadonlyArray<string>
+    readonly note_parts: ReadonlyArray<
+      ReadonlyArray<{
+        readonly code: string | null
+        readonly fields: { readonly [name: string]: unknown }
+        readonly text: string
+      }>
+    >
+    readonly columns: ReadonlyArray<{
+      readonly title: string
+      readonly use: string | null
+    }>
+    readonly state:
+      | 'filling'
+      | 'planned'
+      | 'applying'
+      | 'applied'
+      | 'stopped'
+      | 'undoing'
+      | 'undone'
+    readonly summary: {
+      readonly add: number
+      readonly change: number
+      readonly same: number
+      readonly 'left-out': number
+      readonly refused: number
+      readonly missing?: number | undefined
+      readonly remove?: number | undefined
+      readonly unread?: number | undefined
+    }
+    readonly unread_lines: ReadonlyArray<{
+      readonly row: number | null
+      readonly sheet: string | null
+      readonly text: string
+    }>
+    readonly steps: number
+    readonly done: number
+    readonly made: number
+    readonly kept: number
+    readonly actor: string
+    readonly created_at: string
+    readonly ended_at: string | null
+    readonly rehearsed: boolean
+    readonly left_behind: number
+    readonly kept_addresses: number
+    readonly configures_dhcp: boolean
+  } | null
+  readonly warnings?: ReadonlyArray<Warning> | undefined
 }
 
 export type Split = {

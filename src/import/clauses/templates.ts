@@ -5,6 +5,7 @@ import { noteTemplates } from './note-templates.js'
 import { planTemplates } from './plan-templates.js'
 import { readerTemplates } from './reader-templates.js'
 import { siteTemplates } from './site-templates.js'
+import { sourceTemplates } from './source-templates.js'
 import { takeOverTemplates } from './take-over-templates.js'
 
 export const templates = {
@@ -15,4 +16,5 @@ export const templates = {
   ...noteTemplates,
   ...lossTemplates,
   ...copyTemplates,
+  ...sourceTemplates,
 } as const

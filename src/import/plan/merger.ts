@@ -5,6 +5,8 @@ import { type Clause, clause } from '../clauses/clause.js'
 import type { Compared } from '../rows.js'
 import { Comparison, valueIn } from './comparison.js'
 import type { FieldRule, FieldTable } from './entry-fields.js'
+import type { SourcePlan } from './sources/source-plan.js'
+import type { SourceEntry } from './sources/types.js'
 import type { MergeMode, PlanningState, Step } from './types.js'
 import { changeVerdict, leftOut, NEEDS_UPGRADE, unchangedVerdict, type Verdict } from './verdict.js'
 
@@ -20,6 +22,8 @@ export type MergeTerms<Set> = {
 }
 
 export class Merger {
+  /** Set only in a source's run. */
+  source: Pick<SourcePlan, 'claim' | 'owns'> | null = null
   /** By type and key. */
   readonly #firstItems = new Map<string, Compared>()
 
@@ -27,6 +31,11 @@ export class Merger {
     readonly state: PlanningState,
     readonly mode: MergeMode,
   ) {}
+
+  /** The merger for a row whose entry exists. A source overwrites its own entries, and only compares the others. */
+  forEntry(entry: SourceEntry): Merger {
+    return this.source?.claim(entry) ? new Merger(this.state, 'overwrite') : this
+  }
 
   verdict<Kind extends EntryKind, Of extends Compared, Set>(
     table: FieldTable<Kind, Of, Set>,

@@ -44,7 +44,7 @@ export class PlanParts {
   digest = ''
   /** The highest command version that a step needs. Set by `fill`. */
   version = 1
-  /** How many parts, from the first on, it takes to make and change all networks. Set by `fill`. */
+  /** How many parts, from the first on, it takes to make, change and delete all networks. Set by `fill`. */
   partsWithNetworks = 0
   readonly #rows: string[] = []
   #pendingRows: ShownRow[] = []
@@ -68,7 +68,9 @@ export class PlanParts {
     this.#steps = {
       tag: parts(),
       vrf: parts(),
+      source: parts(),
       network: parts(),
+      prune: parts(),
       address: parts(),
       number: parts(),
       scope: parts(),
@@ -90,8 +92,8 @@ export class PlanParts {
       this.#steps[step.phase].add({ row, command: step.command })
       yield
     }
-    const { tag, vrf, network, address, number, scope, field } = this.#steps
-    const early = [tag, vrf, number, network].flatMap(parts => parts.finish())
+    const { tag, vrf, source, network, prune, address, number, scope, field } = this.#steps
+    const early = [tag, vrf, number, source, network, prune].flatMap(parts => parts.finish())
     this.partsWithNetworks = early.length
     this.#stepParts = [...early, ...[address, scope, field].flatMap(parts => parts.finish())]
     this.#stepBytes = Object.values(this.#steps).reduce(
@@ -139,11 +141,12 @@ export class PlanParts {
    * @param corrections by the index of the row @throws FileRefused
    */
   *correct(part: number, corrections: ReadonlyMap<number, Correction>): Generator<void> {
-    const kept = this.stepsOf(part).filter(({ row }) => !corrections.has(row))
+    const steps = this.stepsOf(part)
+    const kept = steps.filter(({ row }) => !corrections.has(row))
     const text = `[${kept.map(step => stepText(step, this.clusterVersion)).join()}]`
     this.#stepBytes += Buffer.byteLength(text) - Buffer.byteLength(this.part(part).steps)
     this.#stepParts[part] = new Uint8Array(deflateRawSync(text, FAST_COMPRESSION))
-    this.stepCount -= corrections.size
+    this.stepCount -= steps.length - kept.length
     yield* this.#correctRows(corrections)
   }
 
@@ -229,6 +232,7 @@ export class PlanParts {
   }
 
   #addStep(row: number, step: Step): void {
+    for (const command of step.first ?? []) this.#addStep(row, { phase: 'source', command })
     this.stepCount++
     if (step.ifRefused !== undefined) this.#ifRefused.set(row, step.ifRefused)
     this.version = Math.max(this.version, importStepVersion(step.command))

@@ -50,7 +50,7 @@ const TRIES_MAX = 5
 
 /**
  * Other rows depend on a network: without it, its hosts lie elsewhere, and its gateway is none. So if the ledger refuses
- * one, the file is planned again with that knowledge. Any other refusal changes only its own row.
+ * one, or a source's removal, the file is planned again with that knowledge. Any other refusal changes only its own row.
  * The driver answers `run` with null if it cannot rehearse; the rest of the plan then stays as it is.
  * @throws FileRefused
  */
@@ -69,7 +69,8 @@ export function* rehearsedPlan(request: PlanRequest): Rehearsing<RehearsedPlan> 
     const toKeep = [...keeping.found, ...refusedAddresses]
     const isStale = yield* rehearse(request, parts, tries < TRIES_MAX ? refused : null, toKeep)
     if (isStale) continue
-    const last = yield* planKept(request, parts, toKeep)
+    // Import reservations would accumulate over the runs of a source.
+    const last = yield* planKept(request, parts, options.source ? [] : toKeep)
     for (const _ of parts.seal()) yield null
     return { parts, notes: [...notes, ...last.notes], kept: last.kept, siteNames }
   }

@@ -26,14 +26,33 @@ import type {
 } from '../../ledger/index.js'
 import type { Clause, Sentence } from '../clauses/clause.js'
 import type { Place, RowType } from '../rows.js'
+import type { SourceTerms } from './sources/types.js'
 
 /** What an import does with a row. `left-out`: skipped, which is not an error. `refused`: invalid or conflicting. */
-export const results = ['add', 'change', 'same', 'left-out', 'refused'] as const
+export const importResults = ['add', 'change', 'same', 'left-out', 'refused'] as const
+/** These occur only in a source's run, for the entries that it owns and no longer lists. */
+export const sourceResults = ['missing', 'remove'] as const
+/** Stored imports count their rows in this order, so a new result goes last. */
+export const results = [...importResults, ...sourceResults] as const
 export type RowResult = (typeof results)[number]
 
 export type Step = {
-  /** Phases run in this order, as later ones depend on earlier ones. */
-  readonly phase: 'tag' | 'vrf' | 'number' | 'network' | 'address' | 'scope' | 'field'
+  /**
+   * Phases run in this order, as later ones depend on earlier ones. `source` marks entries and frees addresses, before
+   * a new network can move them and so change their revisions. `prune` deletes networks, after their replacements exist.
+   */
+  readonly phase:
+    | 'tag'
+    | 'vrf'
+    | 'number'
+    | 'source'
+    | 'network'
+    | 'prune'
+    | 'address'
+    | 'scope'
+    | 'field'
+  /** Further commands for the same row, which run in the phase `source`, and before `command`. */
+  readonly first?: readonly ImportCommand[]
   /** Order within the phases of tags and networks, lowest first; default 0. */
   readonly rank?: number
   readonly command: ImportCommand
@@ -66,7 +85,12 @@ export type PlannedRow = Place & {
 export type Holder =
   | { readonly kind: 'allocation'; readonly allocation: Allocation }
   | { readonly kind: 'hold'; readonly range: Allocation }
-  | { readonly kind: 'gateway' | 'reservation'; readonly range: AddressRange }
+  | { readonly kind: 'gateway'; readonly range: AddressRange }
+  | {
+      readonly kind: 'reservation'
+      readonly range: AddressRange
+      readonly reservation: Reservation
+    }
 
 /** A pool that hands out numbers. */
 export type NumberPoolView = {
@@ -101,6 +125,8 @@ export interface PlanningState {
   readonly hasGiveBack: boolean
   /** Whether option 15 may be any text. */
   readonly hasDomainTexts: boolean
+  /** Whether a reservation can be flagged as one that a cloud keeps for itself. */
+  readonly hasCloudFlag: boolean
   /** Whether the caller may change only what a grant allows. */
   readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]
@@ -140,6 +166,16 @@ export interface PlanningState {
   natInsideOf(allocation: Allocation): NatInside | null
   /** The network with exactly that CIDR. */
   network(vrf: string, cidr: string): Network | null
+  /** The networks around the CIDR, largest first, the one that equals it, and up to `insideMax` inside it. */
+  surroundings(
+    vrf: string,
+    cidr: string,
+    insideMax: number,
+  ): {
+    readonly exact: Network | null
+    readonly containing: readonly Network[]
+    readonly inside: readonly Network[]
+  }
   /** Whether a smaller network lies in the CIDR. */
   hasNetworkInside(vrf: string, cidr: Cidr): boolean
   /** The most specific network containing the address. */
@@ -167,4 +203,6 @@ export type PlanOptions = {
   readonly existing: MergeMode
   /** Keeps addresses outside every network that would be left out, or get a guessed network. */
   readonly outside?: boolean
+  /** Only for a source's run. `existing` is then `keep`, and the source's own entries are overwritten. */
+  readonly source?: SourceTerms
 }

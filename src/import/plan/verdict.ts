@@ -1,5 +1,6 @@
 // The verdict on one row of an import file: its result, the reason, and the step to run.
 
+import type { ImportCommand } from '../../ledger/index.js'
 import { excerptOf } from '../cells/field-limits.js'
 import { type Clause, clause, isClause, type Sentence, uncoded } from '../clauses/clause.js'
 import type { ItemRow, LocatedItem, RowType } from '../rows.js'
@@ -46,6 +47,19 @@ export const refused = (...reason: Sentence): Verdict => ({ result: 'refused', r
 export function withNote(verdict: Verdict, note: Clause | null): Verdict {
   if (note === null) return verdict
   return { ...verdict, reason: [...verdict.reason, note] }
+}
+
+/** Makes the row a change, whose `command` runs before anything else that the row does. */
+export function withFirstStep(verdict: Verdict, command: ImportCommand, why: Clause): Verdict {
+  const { step, reason, changes = [] } = verdict
+  return {
+    result: 'change',
+    reason: [...reason.filter(one => !isClause(one, 'row-exists')), why],
+    changes,
+    step: step
+      ? { ...step, first: [command, ...(step.first ?? [])] }
+      : { phase: 'source', command },
+  }
 }
 
 function changeClause({ field, from, to }: FieldChange): Clause {

@@ -37,6 +37,7 @@ import {
   type Reservation,
   type Rights,
   rdOf,
+  SOURCE_VERSION,
   shouldWarnOfTtlCap,
   splitKept,
   type Tag,
@@ -73,6 +74,7 @@ export class ImportState implements PlanningState {
   readonly hasNameSources: boolean
   readonly hasDomainTexts: boolean
   readonly hasGiveBack: boolean
+  readonly hasCloudFlag: boolean
   readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]
 
@@ -93,6 +95,7 @@ export class ImportState implements PlanningState {
     this.hasNameSources = version >= NAME_SOURCE_VERSION
     this.hasGiveBack = version >= GIVE_BACK_VERSION
     this.hasDomainTexts = version >= DOMAIN_TEXT_VERSION
+    this.hasCloudFlag = version >= SOURCE_VERSION
     this.needsGrants = rights !== null && !rights.permits('update')
     this.customFields = view.reads.catalogue().customFields()
   }
@@ -297,9 +300,11 @@ function givesWay(occupant: Occupant): boolean {
 
 function holderOf(occupant: Occupant): Holder {
   if (occupant.kind === 'hold') return { kind: 'hold', range: occupant.allocation }
-  return occupant.kind === 'allocation'
-    ? { kind: 'allocation', allocation: occupant.allocation }
-    : { kind: occupant.kind, range: rangeOfOccupant(occupant) }
+  if (occupant.kind === 'allocation') return { kind: 'allocation', allocation: occupant.allocation }
+  const range = rangeOfOccupant(occupant)
+  return occupant.kind === 'reservation'
+    ? { kind: 'reservation', range, reservation: occupant.reservation }
+    : { kind: 'gateway', range }
 }
 
 class NumberPoolSnapshot implements NumberPoolView {

@@ -5,7 +5,7 @@ import {
   type RehearsedPlan,
   rehearsedPlan,
 } from '../../import/index.js'
-import type { RehearsalTerms, Surprise } from '../../ledger/index.js'
+import { type RehearsalTerms, SOURCE_VERSION, type Surprise } from '../../ledger/index.js'
 import { NoRoomError, type Rehearsal } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { MemberWrites } from '../addresses/hosts/member-writes.js'
@@ -33,7 +33,7 @@ export async function planAndRehearse(
     version: access.view.reads.cluster()?.commandVersion ?? 1,
     state: () => new ImportState(access.view, access.rights),
   })
-  const stage = new Stage(access)
+  const stage = new Stage(access, request.options.source?.name)
   try {
     let step = planning.next(null)
     function* untilNeed(): Generator<void> {
@@ -56,7 +56,11 @@ class Stage {
   readonly #gone = new AbortController()
   readonly #unsubscribe: () => void
 
-  constructor(private readonly access: Access) {
+  /** @param source the name of the source that runs, if any */
+  constructor(
+    private readonly access: Access,
+    private readonly source: string | undefined,
+  ) {
     this.#unsubscribe = access.client.onGone(reason => this.#gone.abort(reason))
   }
 
@@ -86,7 +90,11 @@ class Stage {
       bytesMax: await roomToRehearse(service, parts.bytes),
       growthBytes: parts.stepCount * BYTES_PER_STEP + parts.bytes,
     }
-    const terms = rehearsalTermsOf(this.access, Math.max(PLAN_VERSION, parts.version))
+    const { access, source } = this
+    const terms =
+      source === undefined
+        ? rehearsalTermsOf(access, Math.max(PLAN_VERSION, parts.version))
+        : { ...rehearsalTermsOf(access, SOURCE_VERSION), source }
     return service.internal.store.rehearse(terms, room, this.#gone.signal)
   }
 }

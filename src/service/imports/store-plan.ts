@@ -22,9 +22,11 @@ import {
 } from '../../import/index.js'
 import {
   ABOUT_BYTES_MAX,
+  type Command,
   type IdempotencyKey,
   type Import,
-  type ImportsCommand,
+  SOURCE_VERSION,
+  type SourceRun,
   type Surprise,
 } from '../../ledger/index.js'
 import type { Access } from '../access.js'
@@ -72,6 +74,8 @@ export type ImportMetadata = {
   readonly keptGroups?: StoredList
   /** Only for a copy: the places that must be empty. */
   readonly targets?: { readonly vrf: string; readonly cidrs: readonly string[] }
+  /** Only for a source's run: whether the plan differs from the listing. */
+  readonly differs?: boolean
   /** Only if it was uploaded with an Idempotency-Key: the hashes of the key and of the plan. */
   readonly upload?: { readonly key: string; readonly plan: string }
 }
@@ -88,26 +92,35 @@ export type Uploader = {
   /** Words a refusal for the uploader, without what she may not see. */
   readonly word: (refused: Extract<Surprise, { result: 'refused' }>) => Clause
 }
-type Upload = {
+export type Upload = {
   /** The file name. */
   readonly name: string | null
   readonly file: Awaited<ReturnType<typeof readInProcess>> & Pick<ImportMetadata, 'targets'>
   readonly options: PlanOptions
   readonly amend?: PlanRequest['amend']
 }
-type Plan = Pick<Upload, 'name'> & { readonly about: ImportMetadata; readonly parts: PlanParts }
+type Plan = Pick<Upload, 'name'> & {
+  readonly about: ImportMetadata
+  readonly parts: PlanParts
+  readonly source?: SourceRun
+}
 /** `replayedFrom` is the revision of the earlier try, if this is its import. */
 export type StoredPlan = { readonly uid: string; readonly replayedFrom: number | null }
 
-/**
- * Plans against the state as the last read left it, yielding to other requests meanwhile.
- * @throws GatewayError, Refused, ServiceRefused
- */
+/** Plans and stores an import. @throws GatewayError, Refused, ServiceRefused */
 export async function planImport(
   uploader: Uploader,
-  { name, file: { rows, mentioned, dhcp: read, ...fileInfo }, options, amend }: Upload,
+  upload: Upload,
   key: IdempotencyKey | null,
 ): Promise<StoredPlan> {
+  return storePlan(uploader, await makeImportPlan(uploader, upload), key)
+}
+
+/** Plans against the state as the last read left it, yielding to other requests meanwhile. */
+export async function makeImportPlan(
+  uploader: Uploader,
+  { name, file: { rows, mentioned, dhcp: read, ...fileInfo }, options, amend }: Upload,
+): Promise<Plan> {
   const request = { rows, mentioned, fileName: name, options, word: uploader.word, amend }
   const planned = await planAndRehearse(uploader.access, request)
   const { parts, whyNotRehearsed } = planned
@@ -132,11 +145,11 @@ export async function planImport(
     ...(kept && { kept }),
     ...(keptGroups && { keptGroups }),
   }
-  return storePlan(uploader, { name, about, parts }, key)
+  return { name, about, parts }
 }
 
 /** The ledger decides whether the key is new. If it is not, the result is the import of the earlier try. */
-async function storePlan(
+export async function storePlan(
   uploader: Uploader,
   plan: Plan,
   key: IdempotencyKey | null,
@@ -145,7 +158,7 @@ async function storePlan(
   const create = createCommand(
     upload === null ? plan : { ...plan, about: { ...plan.about, upload } },
   )
-  const version = Math.max(PLAN_VERSION, plan.parts.version)
+  const version = plan.source ? SOURCE_VERSION : Math.max(PLAN_VERSION, plan.parts.version)
   const { access } = uploader
   // A repeated upload that is stored already needs no room.
   if (key === null || access.storedOutcome(key) === null)
@@ -162,7 +175,7 @@ async function storePlan(
     await fill(uploader, earlier.uid, plan.parts)
     return { uid: earlier.uid, replayedFrom }
   }
-  await submitWithRetry(uploader, create)
+  await submitWithRetry(uploader, create, null, version)
   await submitWithRetry(uploader, { type: 'import.delete', uid: earlier.uid })
   await fill(uploader, create.uid, plan.parts)
   return { uid: create.uid, replayedFrom: null }
@@ -177,7 +190,7 @@ export function planOfEarlierTry(access: Access, key: IdempotencyKey): StoredPla
   return state === 'filling' ? null : { uid, replayedFrom: outcome.originalRevision }
 }
 
-function createCommand({ name, about, parts }: Plan) {
+function createCommand({ name, about, parts, source }: Plan) {
   return {
     type: 'import.create',
     uid: randomBytes(6).toString('hex'),
@@ -186,6 +199,7 @@ function createCommand({ name, about, parts }: Plan) {
     partCount: parts.count,
     stepCount: parts.stepCount,
     ...parts.part(0),
+    ...(source && { source }),
   } as const
 }
 
@@ -238,9 +252,9 @@ async function fill(uploader: Uploader, uid: string, parts: PlanParts): Promise<
  * Retries transient errors such as a leader election; the commands are idempotent.
  * @returns the revision of the first try, if this is a replay @throws GatewayError, Refused
  */
-async function submitWithRetry(
+export async function submitWithRetry(
   { access, isClosing }: Uploader,
-  command: ImportsCommand,
+  command: Command,
   idempotency: IdempotencyKey | null = null,
   version = PLAN_VERSION,
 ): Promise<number | null> {

@@ -342,6 +342,7 @@ const native: Classes = {
 
   listImports: job('GET imports'),
   createImport: job('POST imports', file, 'import'),
+  runSource: job('POST sources/team-{k}-{n}/runs', file),
   copyNetworks: manage(
     'POST networks/copy',
     { pairs: [{ from: '10.{k}.{n}.0/25', to: '10.{k}.{n}.128/25' }] },

@@ -103,7 +103,7 @@ function showUnread(
   if (unread > lines.length) output.write(`  … and ${unread - lines.length} more.\n`)
 }
 
-const RESULTS_BY_PRIORITY: readonly Row['result'][] = ['refused', 'change', 'add', 'left-out']
+const RESULTS_BY_PRIORITY = ['refused', 'change', 'add', 'left-out'] as const
 
 /** Keeps file order for a short file. For a long one, refused rows come first. */
 async function previewRows(client: Client, id: string, summary: Import['summary']): Promise<Row[]> {

@@ -41,6 +41,7 @@ import { hostHistoryRoutes } from './history/host-history.js'
 import { undoRoutes } from './history/undo.js'
 import { watchRoutes } from './history/watch.js'
 import { importRoutes } from './imports/imports.js'
+import { runSource } from './imports/source-runs.js'
 import { deleteSite } from './networks/deletion.js'
 import { copyNetworks } from './networks/network-copy.js'
 import { networkReshapeRoutes } from './networks/network-reshape.js'
@@ -85,6 +86,7 @@ export const mainSurface: Surface = {
     ...holderRoutes,
     ...transactionRoutes,
     ...importRoutes,
+    runSource,
     ...exportRoutes,
     ...undoRoutes,
     ...systemRoutes,

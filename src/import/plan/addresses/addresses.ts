@@ -241,18 +241,16 @@ export class AddressPlanner {
       return overlapVerdict(this.merger, site, holder, { ...address, ...range }, item)
     if (holder.kind !== 'allocation') return refused(takenAs[holder.kind])
     const { allocation } = holder
-    const isEdit =
-      item.own &&
-      !item.own.written.dhcp &&
-      this.merger.mode === 'overwrite' &&
-      hasEnds(holder, range)
-    const asLease =
-      this.state.hasDhcpVersion && !isEdit ? leaseVerdict(vrf, item, allocation) : null
+    const { source, mode } = this.merger
+    const overwrites = source?.owns(allocation) ?? mode === 'overwrite'
+    const isEdit = item.own && !item.own.written.dhcp && overwrites && hasEnds(holder, range)
+    const mayReplace = this.state.hasDhcpVersion && !isEdit && (source === null || overwrites)
+    const asLease = mayReplace ? leaseVerdict(vrf, item, allocation) : null
     if (asLease !== null) return withRequiredFields(this.state, asLease)
     if (allocation.first !== allocation.last)
       return refused(clause('row-lies-in', { range: rangeText(allocation) }))
     const details = isDhcpLease(allocation) ? item : forFixedAddress(item, allocation)
-    const mustFill = item.alwaysFills && this.merger.mode === 'keep'
+    const mustFill = item.alwaysFills && mode === 'keep'
     const merger = mustFill ? new Merger(this.state, 'fill') : this.merger
     return allocationVerdict(merger, site, allocation, details)
   }
@@ -274,8 +272,8 @@ export class AddressPlanner {
       // It lies in a reserved CIDR, whose holder may reserve single addresses too.
       if (item.own === undefined) return leftOut(takenAs.reservation)
     }
-    const added = withNameFieldNotes(this.state, addVerdict(reserveStep(site.vrf, item)))
-    return withRequiredFields(this.state, added)
+    const added = addVerdict(reserveStep(site.vrf, item, this.state.hasCloudFlag))
+    return withRequiredFields(this.state, withNameFieldNotes(this.state, added))
   }
 
   #add(site: Site, item: AddressItem | RangeItem, where: Where = {}): Verdict {

@@ -23,16 +23,17 @@ export const isLease = (claim: Allocation): boolean => isImportedLease(claim) ||
 
 export class DynamicAddresses {
   readonly state: PlanningState
-  /** Without the rights to a zone, a host would be released and its name lost. */
+  /** Without the rights to a zone, a host would be released and its name lost. A source releases only what is missing. */
   readonly mayRelease: boolean
 
   constructor(
     readonly networks: NetworkPlanner,
     readonly clients: ClientNames,
     readonly records: RecordPlanner,
+    isSource: boolean,
   ) {
     this.state = networks.state
-    this.mayRelease = this.state.hasNameSources && !this.state.needsGrants
+    this.mayRelease = this.state.hasNameSources && !this.state.needsGrants && !isSource
   }
 
   /** The allocation that has the IPv4 address. */

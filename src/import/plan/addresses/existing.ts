@@ -32,7 +32,7 @@ import { rangeOfHolder } from '../networks/networks.js'
 import { withRequiredFields } from '../required-fields.js'
 import { hostFactsOf, missingInside } from '../steps.js'
 import type { Holder, PlanningState, Step } from '../types.js'
-import { leftOut, NEEDS_UPGRADE, refused, type Verdict } from '../verdict.js'
+import { leftOut, NEEDS_UPGRADE, refused, type Verdict, withFirstStep } from '../verdict.js'
 import { heldByOther } from './holders.js'
 import { inUse, rangeText, takenAs } from './overlaps.js'
 
@@ -75,11 +75,12 @@ export function overlapVerdict(
 }
 
 export function allocationVerdict(
-  merger: Merger,
+  anyMerger: Merger,
   site: Site,
   stored: Allocation,
   row: ClaimItem,
 ): Verdict {
+  const merger = anyMerger.forEntry({ kind: 'allocation', vrf: site.vrf, stored })
   const [{ state }, { vrf }, isLease] = [merger, site, isDhcpLease(stored)]
   const isLeaseRow = row.tags.includes(IMPORTED_TAG)
   if (isLease && isLeaseRow && (row.mac ?? stored.details?.mac) !== stored.details?.mac)
@@ -178,12 +179,27 @@ export function reservationVerdict(
   const item = { ...row, reason: row.description, description: null, ...row.details }
   const target = { type: 'reservation.update', id: stored.id, ifRevision: null } as const
   const entry = reservationEntry(site.vrf, networkText(site), stored)
-  const verdict =
-    ('cidr' in row && merger.repeated(entryFields.reservation, `reservation ${stored.id}`, item)) ||
-    merger.verdict(entryFields.reservation, entry, item, {
-      step: set => ({ phase: 'address', command: { ...target, set } }),
-    })
-  return withNameFieldNotes(merger.state, verdict)
+  const repeated =
+    'cidr' in row && merger.repeated(entryFields.reservation, `reservation ${stored.id}`, item)
+  if (repeated) return withNameFieldNotes(merger.state, repeated)
+  const own = merger.forEntry({ kind: 'reservation', vrf: site.vrf, stored })
+  const merged = own.verdict(entryFields.reservation, entry, item, {
+    step: set => ({ phase: 'address', command: { ...target, set } }),
+  })
+  const verdict = withNameFieldNotes(merger.state, merged)
+  if (!lacksCloudFlag(own, stored, row)) return verdict
+  const flag = { type: 'reservation.mark-cloud', id: stored.id, ifRevision: null } as const
+  return withFirstStep(verdict, flag, clause('row-ends-with-network'))
+}
+
+/** Whether an import without the flag has made the reservation. Somebody's own one at that address has another reason. */
+function lacksCloudFlag(
+  { state, mode }: Merger,
+  stored: Reservation,
+  row: ReservationItem | ReservedCidrItem,
+): boolean {
+  const isImported = 'keptByCloud' in row && stored.reason === row.description
+  return isImported && !stored.isCloud && state.hasCloudFlag && mode !== 'keep'
 }
 
 function networkText({ network }: Site): string | undefined {

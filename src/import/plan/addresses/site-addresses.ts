@@ -52,6 +52,9 @@ export class SiteAddresses {
     if (isFixedAddress(item) && (stored === null || isImportedLease(stored)))
       return this.#newFixedAddress(wanted, spot, item, stored)
     if (stored?.kind !== 'address' || isLease(stored)) return this.#asUsual(wanted, item)
+    // A source's listing decides the names of its own hosts, and of no others.
+    if (this.addresses.merger.source !== null)
+      return Array.from(this.#asUsual(wanted, item), row => keepingSource(row, stored, nameFrom))
     const plan = (changed: AddressItem) => this.#asUsual(wanted, changed)
     if (stored.hostname !== null) {
       // A label yields to the zone's name, also where that is only a record.

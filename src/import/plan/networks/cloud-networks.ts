@@ -2,6 +2,7 @@
 // also reserves their CIDRs in the target VRF, where the next free subnet would otherwise be a live network.
 
 import { type Cidr, cidrContains, formatCidr, type Reservation } from '../../../ledger/index.js'
+import { excerptOf } from '../../cells/field-limits.js'
 import { type Clause, clause } from '../../clauses/clause.js'
 import { CLOUD_PARTS_MAX, CLOUD_RESERVATIONS_MAX } from '../../limits.js'
 import type { PackedRows } from '../../packed-rows.js'
@@ -16,7 +17,11 @@ import type { VrfPlanner } from './vrfs.js'
 /** Stored reservations are recognized by this text, so it must not change. */
 const REASON_PREFIX = 'In use by the cloud network in the VRF '
 
-type CloudNetwork = { readonly row: ItemRow; readonly item: NetworkItem; readonly cidr: Cidr }
+export type CloudNetwork = {
+  readonly row: ItemRow
+  readonly item: NetworkItem
+  readonly cidr: Cidr
+}
 
 export function isCloudReservation({ reason }: Pick<Reservation, 'reason'>): boolean {
   return reason?.startsWith(REASON_PREFIX) ?? false
@@ -46,9 +51,14 @@ export class CloudReservations {
       if (this.vrfs.nameHere(network.item.vrf) !== this.vrfs.nameHere(null)) separated.push(network)
       yield null
     }
+    yield* this.reserve(separated)
+  }
+
+  /** Reserves the free parts of these networks in the target VRF. */
+  *reserve(networks: CloudNetwork[]): Generator<PlannedRow | null> {
     // A CIDR is already covered if a larger or equal one was reserved directly in the same network of the target VRF.
     const lastByParent = new Map<string | null, Cidr>()
-    for (const network of separated.sort(outerFirst)) {
+    for (const network of networks.sort(outerFirst)) {
       const vrf = this.vrfs.nameHere(null)
       const parent = this.networks.enclosing(vrf, network.cidr)
       const parentKey = parent && formatCidr(parent.cidr)
@@ -93,7 +103,7 @@ export class CloudReservations {
   }
 }
 
-function outerFirst({ cidr: one }: CloudNetwork, { cidr: other }: CloudNetwork): number {
+export function outerFirst({ cidr: one }: CloudNetwork, { cidr: other }: CloudNetwork): number {
   return (
     one.family - other.family ||
     Number(one.first - other.first) ||
@@ -101,8 +111,17 @@ function outerFirst({ cidr: one }: CloudNetwork, { cidr: other }: CloudNetwork):
   )
 }
 
+/** Such as `10.0.0.0/16 (vpc-1)`. An Azure id is a long path that ends in the VNet's name. */
+export function cloudNameOf({ cidr, cloud }: NetworkItem): string {
+  const id = cloud?.vpc?.split('/').at(-1)
+  return id === undefined ? cidr : `${cidr} (${excerptOf(id)})`
+}
+
 function reservationOf(network: NetworkItem, part: Cidr): ReservedCidrItem {
-  const description = `${REASON_PREFIX}${network.vrf}`
+  const description =
+    network.cloudVrf === undefined
+      ? `In use by the cloud network ${cloudNameOf(network)}`
+      : `${REASON_PREFIX}${network.vrf}`
   return { type: 'reserved-cidr', vrf: null, cidr: formatCidr(part), description }
 }
 

@@ -23,20 +23,20 @@ export function* separateReservedClouds(
   targetName: string,
 ): Generator<null, PackedRows> {
   let target: string | undefined
-  const vrfByRow = new Map<number, string>()
+  const vrfByRow = new Map<string, string>()
   const moving = new Set<string>()
   for (const { row, item, cidr } of cloudNetworksOf(rows)) {
     yield null
     if (item.vrf !== null || !item.cloudVrf) continue
     target ??= new VrfNames(state).resolve(targetName)[0] ?? targetName
-    vrfByRow.set(row.row, item.cloudVrf)
+    vrfByRow.set(`${row.row} ${row.sheet}`, item.cloudVrf)
     const isNew = state.network(target, item.cidr) === null
     if (isNew && isBlocked(state, target, cidr)) moving.add(item.cloudVrf)
   }
   if (target === undefined || moving.size === 0) return rows
   const packer = new RowPacker()
   for (const [, row] of rows.all()) {
-    const vrf = vrfByRow.get(row.row)
+    const vrf = vrfByRow.get(`${row.row} ${row.sheet}`)
     const moves = 'item' in row && vrf !== undefined && moving.has(vrf)
     packer.add(moves ? movedRow(row, vrf, target) : row)
     yield null

@@ -20,6 +20,14 @@ export class FileNetworks {
     this.#lengths[cidr.family].add(cidr.prefixLength)
   }
 
+  /** The prefix length of the largest network that has the address; null if none has it. */
+  shortestAt(vrf: string, address: Address): number | null {
+    const lengths = [...this.#lengths[address.family]].filter(length =>
+      this.#vrfs.get(formatCidr(prefixContaining(address, length)))?.has(vrf),
+    )
+    return lengths.length === 0 ? null : Math.min(...lengths)
+  }
+
   /** The VRFs in which one of the networks has the address. */
   vrfsAt(address: Address): Set<string> {
     const found = new Set<string>()

@@ -3,6 +3,7 @@
 import {
   type AddressRange,
   type Cidr,
+  cidrContains,
   formatCidr,
   isSingleAddress,
   networkRange,
@@ -41,7 +42,9 @@ export function* freePartsOf(
 /** Whether a network with exactly this CIDR exists or is planned. */
 export function hasNetwork(networks: NetworkPlanner, vrf: string, cidr: Cidr): boolean {
   const text = formatCidr(cidr)
-  return (networks.findPlanned(vrf, text) ?? networks.state.network(vrf, text)) !== null
+  const known = networks.state.network(vrf, text)
+  const remains = known !== null && !networks.deleted.has(known.id)
+  return remains || networks.findPlanned(vrf, text) !== null
 }
 
 function useOf(networks: NetworkPlanner, vrf: string, cidr: Cidr): 'free' | 'mixed' | 'taken' {
@@ -77,10 +80,14 @@ function obstacleIn(
   // Reservations outside every network are not listed as holders.
   const isOutside = holding === null || holding.isOutside
   const reservation = isOutside ? state.firstReservation(vrf, cidr) : null
-  return reservation && networkRange(reservation)
+  const isVacated =
+    reservation !== null &&
+    networks.cancelled.has(reservation.id) &&
+    cidrContains(reservation, cidr)
+  return reservation === null || isVacated ? null : networkRange(reservation)
 }
 
-function halvesOf({ family, first, prefixLength }: Cidr): Cidr[] {
+export function halvesOf({ family, first, prefixLength }: Cidr): Cidr[] {
   const lower: Cidr = { family, first, prefixLength: prefixLength + 1 }
   return [lower, { ...lower, first: first + networkSize(lower) }]
 }

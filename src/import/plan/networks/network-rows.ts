@@ -10,6 +10,7 @@ import {
   type Network,
   type NetworkStep,
   networkRange,
+  rangeContains,
   type VlanLink,
 } from '../../../ledger/index.js'
 import { addressFrom } from '../../address-from.js'
@@ -112,6 +113,8 @@ export class NetworkRows {
     }
     const made = { cidr, command }
     notes.push(...adoptionNotes(this.networks, vrf, made, one => this.#comingGateway(vrf, one)))
+    const robbed = this.#foreignNetworkLosingGateway(vrf, cidr)
+    if (robbed !== null) return refused(clause('row-would-take-gateway', { cidr: robbed }))
     const added = withRequiredFields(this.state, addVerdict(networkStep(made), ...notes))
     const parent = holder ? this.networks.enclosing(vrf, cidr)?.cidr : undefined
     const verdict = this.holders.inNetwork(added, row, item, vrf, parent)
@@ -119,8 +122,19 @@ export class NetworkRows {
     return verdict
   }
 
+  /** A source never changes a network that it does not own, not even by taking over its gateway. */
+  #foreignNetworkLosingGateway(vrf: string, cidr: HostCidr): string | null {
+    const { source } = this.merger
+    const parent = source && this.networks.enclosing(vrf, cidr)
+    if (!parent || !('known' in parent)) return null
+    const gateway = gatewayOf(parent.known)
+    const isTaken =
+      gateway !== null && rangeContains(networkRange(cidr), { first: gateway, last: gateway })
+    return isTaken && !source.owns(parent.known) ? formatCidr(parent.known) : null
+  }
+
   #comingGateway(vrf: string, known: Network): bigint | null {
-    const { mode } = this.merger
+    const mode = this.merger.source?.owns(known) ? 'overwrite' : this.merger.mode
     const gateway = this.joined.get(`${vrf} ${formatCidr(known)}`)?.gateway ?? null
     const isApplied = mode === 'overwrite' || (mode === 'fill' && gatewayOf(known) === null)
     return gateway !== null && isApplied ? addressFrom(gateway).value : null
@@ -140,6 +154,7 @@ export class NetworkRows {
   }
 
   #merge(vrf: string, known: Network, row: NetworkItem): Verdict {
+    const merger = this.merger.forEntry({ kind: 'network', vrf, stored: known })
     const storedId = known.subnet?.vlanId ?? null
     const keepsVlan = row.own && (!gives(row, 'vlan') || spares(row, 'vlan'))
     const vlanId = row.vlanId ?? (keepsVlan ? storedId : null)
@@ -151,12 +166,12 @@ export class NetworkRows {
     })
     const vlanPool = link.vlan?.pool ?? (item.own && item.vlan?.pool) ?? null
     // The VLAN comes only with its number.
-    const getsNumber = (storedId ?? vlanId) === vlanId || this.merger.mode === 'overwrite'
+    const getsNumber = (storedId ?? vlanId) === vlanId || merger.mode === 'overwrite'
     const lost = getsNumber && missingVlan(item, link)
     // Without its number, the id that an earlier release left would look like a user's field.
     const hasOldLink = item.own && isOldVlanLink(known.subnet?.customFields.vlan, storedId)
     const target = { type: 'subnet.update', id: known.id, ifRevision: null } as const
-    return this.merger.verdict(
+    return merger.verdict(
       entryFields.network,
       entry,
       { ...withServedSettings(item, known), vlanPool },

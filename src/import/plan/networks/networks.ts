@@ -52,6 +52,9 @@ export class NetworkPlanner {
 
   /** The ids of the allocations that this import releases. */
   readonly released = new Set<number>()
+  /** The ids of the reservations and networks that a source's run removes. */
+  readonly cancelled = new Set<number>()
+  readonly deleted = new Set<number>()
 
   /** @param state what exists before the import */
   constructor(
@@ -104,7 +107,7 @@ export class NetworkPlanner {
 
   /** The most specific network containing the address, new or existing. */
   at(vrf: string, address: Address): EnclosingNetwork | null {
-    const known = this.state.networkAt(vrf, address)
+    const known = this.#remainingAt(vrf, address)
     const networksInVrf = this.#newNetworks.get(vrf)
     for (const length of networksInVrf === undefined ? [] : this.#lengths[address.family]) {
       if (known !== null && known.prefixLength >= length) break
@@ -123,9 +126,18 @@ export class NetworkPlanner {
       const text = formatCidr(prefixContaining({ family, value }, length))
       const [made, known] = [this.findPlanned(vrf, text), this.state.network(vrf, text)]
       if (made !== null) return { cidr: made.cidr, made }
-      if (known !== null) return { cidr: this.hostCidrOf(known), known }
+      if (known !== null && !this.deleted.has(known.id))
+        return { cidr: this.hostCidrOf(known), known }
     }
     return null
+  }
+
+  /** The most specific existing network that contains the address and is not deleted. */
+  #remainingAt(vrf: string, address: Address): Network | null {
+    const known = this.state.networkAt(vrf, address)
+    if (known === null || !this.deleted.has(known.id)) return known
+    const { containing } = this.state.surroundings(vrf, formatCidr(known), 0)
+    return containing.findLast(({ id }) => !this.deleted.has(id)) ?? null
   }
 
   /** As it will be after the import. */
@@ -166,18 +178,32 @@ export class NetworkPlanner {
     pageSize = HOLDERS_PER_PAGE,
   ): Generator<Holder> {
     const known = network !== null && 'known' in network ? network.known : null
-    const around = known ?? this.state.holdingNetwork(vrf, { family, value: range.first })
+    // Until a network is deleted, it still has its contents.
+    const around =
+      (this.deleted.size === 0 ? known : null) ??
+      this.state.holdingNetwork(vrf, { family, value: range.first })
     for (let { first } = range; around !== null && first <= range.last; ) {
       const page = this.state.holders(around, { first, last: range.last }, pageSize)
       for (const holder of page) {
         const allocation = holder.kind === 'allocation' ? holder.allocation : null
         // A block stays in its own network.
         if (known === null && allocation !== null && allocation.prefixLength !== null) return
-        if (allocation === null || !this.released.has(allocation.id)) yield holder
+        if (!this.#ends(holder, around, network)) yield holder
         first = rangeOfHolder(holder).last + 1n
       }
       if (page.length < pageSize) return
     }
+  }
+
+  /** Whether the import ends what is in the network `from`, and would otherwise be in `to` afterwards. */
+  #ends(holder: Holder, from: Network, to: EnclosingNetwork | null): boolean {
+    if (holder.kind === 'allocation') return this.released.has(holder.allocation.id)
+    if (holder.kind === 'gateway') return this.deleted.has(from.id)
+    if (holder.kind === 'hold') return false
+    const { id, isCloud = false } = holder.reservation
+    // A cloud's own addresses end with their network, unless a new subnet has adopted them before.
+    const isAdopted = to !== null && to.cidr.prefixLength > from.prefixLength
+    return this.cancelled.has(id) || (isCloud && this.deleted.has(from.id) && !isAdopted)
   }
 }
 

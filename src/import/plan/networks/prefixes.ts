@@ -6,6 +6,7 @@ import {
   type Cidr,
   DEFAULT_VRF_NAME,
   formatCidr,
+  type Network,
   networkRange,
   rangeContains,
 } from '../../../ledger/index.js'
@@ -47,7 +48,7 @@ export class PrefixPlanner {
       return (
         this.merger.repeated(table, `ip-pool ${known.id}`, item) ??
         // Before any edit of its network, whose undo compares the revision that they share.
-        this.merger.verdict(table, ipPoolEntry(vrf, known) ?? {}, item, {
+        this.#mergerOf(vrf, known).verdict(table, ipPoolEntry(vrf, known) ?? {}, item, {
           step: set => ({ phase: 'vrf', command: { ...target, set } }),
         })
       )
@@ -80,9 +81,14 @@ export class PrefixPlanner {
     const known = this.state.network(vrf, network)
     if (known?.region) {
       const target = { type: 'region.update', id: known.id, ifRevision: null } as const
-      return this.merger.verdict(entryFields.region, regionEntry(vrf, known) ?? {}, item, {
-        step: set => ({ phase: 'vrf', command: { ...target, set } }),
-      })
+      return this.#mergerOf(vrf, known).verdict(
+        entryFields.region,
+        regionEntry(vrf, known) ?? {},
+        item,
+        {
+          step: set => ({ phase: 'vrf', command: { ...target, set } }),
+        },
+      )
     }
     if (name === '') return refused(uncoded('it has no name'))
     const whyNot = this.#refusalOf('region', vrf, network)
@@ -93,6 +99,12 @@ export class PrefixPlanner {
     made.command = { ...made.command, region: { name, owner, status } }
     if (status === 'Reserved') this.#reservedRegions.add(made.cidr.first >> 8n)
     return { result: 'add', reason: [uncoded(`its region ${name}`)], step: null }
+  }
+
+  /** A pool or region belongs to the source that owns its network. */
+  #mergerOf(vrf: string, stored: Network): Merger {
+    if (!this.merger.source?.owns(stored)) return this.merger
+    return this.merger.forEntry({ kind: 'network', vrf, stored })
   }
 
   #refusalOf(facet: 'pool' | 'region', vrf: string, network: string): Verdict | null {

@@ -1,5 +1,5 @@
-// What the ledger has refused of networks in a rehearsal, and why. The next plan does without it.
-import type { ImportCommand } from '../../../ledger/index.js'
+// What the ledger has refused of networks and of a source's removals in a rehearsal, and why. The next plan does without it.
+import type { ImportCommand, SourceEntryKind } from '../../../ledger/index.js'
 import type { Clause } from '../../clauses/clause.js'
 
 type Facet = 'pool' | 'region'
@@ -7,13 +7,10 @@ type Facet = 'pool' | 'region'
 export class RefusedNetworks {
   readonly #reasons = new Map<string, Clause>()
 
-  /** @param facet if the network itself was made @returns false if the step is not a network's, or is known already */
+  /** @param facet if the network itself was made @returns false if the step changes only its own row, or is known already */
   add(command: ImportCommand, facet: Facet | undefined, reason: Clause): boolean {
-    const key =
-      command.type === 'subnet.create'
-        ? `${facet ?? 'network'} ${command.vrf} ${command.cidr}`
-        : command.type === 'subnet.update' && `edit ${command.id}`
-    if (key === false || this.#reasons.has(key)) return false
+    const key = keyOf(command, facet)
+    if (key === null || this.#reasons.has(key)) return false
     this.#reasons.set(key, reason)
     return true
   }
@@ -26,4 +23,15 @@ export class RefusedNetworks {
   whyNotEdited(networkId: number): Clause | null {
     return this.#reasons.get(`edit ${networkId}`) ?? null
   }
+
+  whyNotRemoved(kind: SourceEntryKind, id: number): Clause | null {
+    return this.#reasons.get(`remove ${kind} ${id}`) ?? null
+  }
+}
+
+function keyOf(command: ImportCommand, facet: Facet | undefined): string | null {
+  if (command.type === 'subnet.create')
+    return `${facet ?? 'network'} ${command.vrf} ${command.cidr}`
+  if (command.type === 'source.remove') return `remove ${command.kind} ${command.id}`
+  return command.type === 'subnet.update' ? `edit ${command.id}` : null
 }

@@ -3,21 +3,26 @@ import { Type } from '@sinclair/typebox'
 import {
   dayOrders,
   encodings,
+  importResults,
   meaningNames,
   mergeModes,
   results,
   rowTypes,
+  sourceResults,
 } from '../../../../import/index.js'
 import { importStates } from '../../../../ledger/index.js'
 import { noExtraFields, singleLineOptions } from '../../../answer/schema-parts.js'
 import { FILTERS_KEYWORD } from '../../../request/validation.js'
 
 const rowCount = Type.Integer({ minimum: 0 })
+const sourceRowCount = Type.Optional(
+  Type.Integer({ minimum: 0, description: "Only in a source's run." }),
+)
 const optionalText = Type.String({ nullable: true })
 const result = Type.String({
   enum: [...results],
   description:
-    'add: new entry; change: updates an existing entry; same: nothing differs; left-out: not relevant, or a difference that is not applied; refused: cannot be imported.',
+    "add: new entry; change: updates an existing entry; same: nothing differs; left-out: not relevant, or a difference that is not applied; refused: cannot be imported. Only in a source's run, missing: the source owns it but no longer lists it; remove: a missing entry is removed.",
 })
 const columnMeaning = Type.String({
   enum: [...meaningNames, 'field', 'none'],
@@ -139,7 +144,9 @@ export const reasonParts = Type.Array(
 )
 
 export const ImportRow = Type.Object({
-  row: Type.Integer({ description: 'Row or line number, starting at 1.' }),
+  row: Type.Integer({
+    description: "Row or line number, starting at 1; 0 for a source's entry that has no row.",
+  }),
   sheet: optionalText,
   result,
   type: Type.String({
@@ -189,6 +196,9 @@ export const FreedAddresses = Type.Object({
 export const Import = Type.Object({
   id: Type.String({ examples: ['5f0c1a2b3c4d'] }),
   name: Type.String({ nullable: true, description: 'The file name given by the client.' }),
+  source: Type.Optional(
+    Type.String({ description: 'The name of its source; absent if it has none.' }),
+  ),
   kind: Type.String({ description: 'The detected file format.', examples: ['xlsx', 'netsh'] }),
   encoding: Type.String({ nullable: true, description: 'null for a workbook.' }),
   notes: Type.Array(Type.String(), { description: 'Notes on the file as a whole.' }),
@@ -203,7 +213,8 @@ export const Import = Type.Object({
   state: Type.String({ enum: [...importStates.names] }),
   summary: Type.Object(
     {
-      ...Object.fromEntries(results.map(name => [name, rowCount])),
+      ...Object.fromEntries(importResults.map(name => [name, rowCount])),
+      ...Object.fromEntries(sourceResults.map(name => [name, sourceRowCount])),
       unread: Type.Optional(
         Type.Integer({
           minimum: 1,

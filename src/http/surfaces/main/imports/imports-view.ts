@@ -3,6 +3,7 @@
 import {
   type Clause,
   clause,
+  importResults,
   type KeptGroup,
   PART_ROWS,
   type Reason,
@@ -15,6 +16,7 @@ import {
 } from '../../../../import/index.js'
 import type {
   Import,
+  ImportCommand,
   ImportExceptions,
   KeptRow,
   PlannedThings,
@@ -79,19 +81,24 @@ export class ImportView {
 
   present() {
     const { uid: id, name, state, stepCount, taken, made, kept, actor } = this.stored
-    const { kind, encoding, notes, noteSpans, columns, unread } = this.about
-    const { createdMs, endedMs } = this.stored
+    const { kind, encoding, columns } = this.about
+    const { notes, note_parts, summary, unread_lines } = presentFindings(
+      this.about,
+      this.#summary(),
+    )
+    const { createdMs, endedMs, source } = this.stored
     return {
       id,
       name,
+      ...(source && { source: source.name }),
       kind,
       encoding,
-      notes: [...notes],
-      note_parts: notes.map((note, at) => [...sentenceFrom(note, noteSpans?.[at])]),
+      notes,
+      note_parts,
       columns: [...columns],
       state,
-      summary: { ...this.#summary(), ...(unread?.count ? { unread: unread.count } : {}) },
-      unread_lines: [...(unread?.lines ?? [])],
+      summary,
+      unread_lines,
       steps: stepCount,
       done: taken,
       made,
@@ -159,7 +166,6 @@ export class ImportView {
 
   /** `same`: the entity already existed when its step ran. `kept`: an undo could not revert the row. */
   #recordOutcomes({ refused, same, kept, stopped }: ImportExceptions): void {
-    const plannedAs = (type: string) => (type.endsWith('.update') ? 'change' : 'add')
     const hasRow = ([, type]: readonly [number, string, ...unknown[]]) => type !== 'address.keep'
     const stops = stopped ? [[stopped[0], 'subnet.create', stopped[1]] as const] : []
     for (const [row, type, refusal] of [...refused.filter(hasRow), ...stops])
@@ -185,9 +191,7 @@ export class ImportView {
   }
 
   #summary(): Record<string, number> {
-    const summary: Record<string, number> = {}
-    for (const [index, result] of results.entries())
-      summary[result] = this.about.counts.reduce((sum, counts) => sum + (counts[index] ?? 0), 0)
+    const summary = plannedSummary(this.about, this.stored.source !== null)
     for (const { planned, result } of this.#outcomes.values()) {
       if (planned === null) continue
       summary[planned] = (summary[planned] ?? 0) - 1
@@ -195,6 +199,38 @@ export class ImportView {
     }
     return summary
   }
+}
+
+/** The number of rows that were planned with each result. */
+export function plannedSummary(
+  { counts }: ImportMetadata,
+  isSource: boolean,
+): Record<string, number> {
+  const summary: Record<string, number> = {}
+  for (const [index, result] of (isSource ? results : importResults).entries())
+    summary[result] = counts.reduce((sum, ofPart) => sum + (ofPart[index] ?? 0), 0)
+  return summary
+}
+
+/** What an import and a run without steps both say about their file. */
+export function presentFindings(
+  { notes, noteSpans, unread }: ImportMetadata,
+  rowCounts: Record<string, number>,
+) {
+  return {
+    notes: [...notes],
+    note_parts: notes.map((note, at) => [...sentenceFrom(note, noteSpans?.[at])]),
+    summary: { ...rowCounts, ...(unread?.count ? { unread: unread.count } : {}) },
+    unread_lines: [...(unread?.lines ?? [])],
+  }
+}
+
+/** The result of a row that has a step of this type. */
+function plannedAs(type: ImportCommand['type']): RowResult {
+  if (type === 'source.mark-missing') return 'missing'
+  if (type === 'source.remove') return 'remove'
+  const isMark = type.startsWith('source.') || type === 'reservation.mark-cloud'
+  return isMark || type.endsWith('.update') ? 'change' : 'add'
 }
 
 function whyNotUndone(access: Access, why: WhyKept): Clause {

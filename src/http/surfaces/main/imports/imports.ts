@@ -3,12 +3,8 @@
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type Static, Type } from '@sinclair/typebox'
-import { FileRefused, type RowResult, readInProcess, results } from '../../../../import/index.js'
-import {
-  IMPORTS_MAX,
-  LONG_SETTINGS_VERSION,
-  type Import as StoredImport,
-} from '../../../../ledger/index.js'
+import { type RowResult, results } from '../../../../import/index.js'
+import { IMPORTS_MAX, type Import as StoredImport } from '../../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../../lib/index.js'
 import {
   cancelMovedCloudReservations,
@@ -16,18 +12,14 @@ import {
   isOwnOf,
   planImport,
   Refused,
-  readNameAddresses,
   rehearseUndo,
   requireTargetsStillEmpty,
   type StoredPlan,
   type Uploader,
-  zonesSeenBy,
 } from '../../../../service/index.js'
-import { ApiError } from '../../../answer/api-error.js'
 import { jsonWriter } from '../../../answer/json-writer.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import { replayHeaders } from '../../../answer/send.js'
-import type { App } from '../../../app.js'
 import type { Call } from '../../../call.js'
 import { whenClientGone } from '../../../call-signal.js'
 import { submit } from '../../../commands/submit.js'
@@ -36,13 +28,12 @@ import { PAGE_LIMIT_MAX } from '../../../options.js'
 import { type Answer, defineRoute, type Route } from '../../../route.js'
 import { LeftBehind, writeLoss } from '../dhcp/left-behind.js'
 import { ErrorBody } from '../schemas.js'
+import { parseUpload, withParseSlot } from './imports-parse.js'
 import { FreedAddresses, Import, ImportQuery, ImportRow, KeptAddress } from './imports-schemas.js'
 import { idempotencyOfUpload, readUpload } from './imports-upload.js'
 import { ImportView, wordRefusal } from './imports-view.js'
 
 const tag = 'Imports'
-/** Maximum number of files parsed at once. Each needs its own process and memory. */
-const CONCURRENT_PARSES_MAX = 2
 const SLICE_ROWS = 500
 
 const writeImport = jsonWriter(Import)
@@ -55,7 +46,7 @@ const createImport = defineRoute({
   id: 'createImport',
   tag,
   summary: 'Upload a file and preview its import, row by row',
-  description: `Send the raw file, up to ${IMPORT_BYTES_MAX / 1024 / 1024} MiB: a spreadsheet, an export from another IPAM, or a DHCP or DNS server's file. Or send multipart/form-data with \`file\` and \`choices\`: JSON with the query's options, plus \`columns\` (header: meaning) and corrected \`cells\` ([{sheet, row, column, text}]). A third field, \`included\`, has the files that a DHCP configuration or a zone file includes: JSON, [{path, content}], with the content in base64. No address or network changes until the import is applied. The last ${IMPORTS_MAX} applied imports and the last ${IMPORTS_MAX} previews are kept.`,
+  description: `Send the raw file, up to ${IMPORT_BYTES_MAX / 1024 / 1024} MiB: a spreadsheet, an export from another IPAM, or a DHCP or DNS server's file. Or send multipart/form-data with \`file\` and \`choices\`: JSON with the query's options, plus \`columns\` (header: meaning) and corrected \`cells\` ([{sheet, row, column, text}]). Several files that form one listing go into a repeated field \`files\`. The field \`included\` has the files that a DHCP configuration or a zone file includes: JSON, [{path, content}], with the content in base64. No address or network changes until the import is applied. The last ${IMPORTS_MAX} applied imports and the last ${IMPORTS_MAX} previews are kept.`,
   permission: 'update',
   scoped: true,
   file: true,
@@ -279,48 +270,13 @@ export async function answerPlanned(call: Call, plan: () => Promise<StoredPlan>)
   return importAnswer(view, 201, [...headers, 'Location', `/api/v1/imports/${uid}`])
 }
 
-/** Limits concurrent parsing; `app.importsBeingParsed` counts the files being parsed now. @throws ApiError 422, 429 */
-async function withParseSlot<Result>(app: App, work: () => Promise<Result>): Promise<Result> {
-  if (app.importsBeingParsed >= CONCURRENT_PARSES_MAX)
-    throw new ApiError(
-      429,
-      'import-under-way',
-      'This node is reading other files; try again in a moment.',
-      {},
-      ['Retry-After', '2'],
-    )
-  app.importsBeingParsed++
-  try {
-    return await work()
-  } catch (error) {
-    if (error instanceof FileRefused)
-      throw new ApiError(422, error.reason, error.message, error.field && { field: error.field })
-    throw error
-  } finally {
-    app.importsBeingParsed--
-  }
-}
-
 /** Parses the upload and stores its import plan, yielding to other requests meanwhile. */
 async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promise<StoredPlan> {
   const upload = await readUpload(call, query)
-  const { name, content, choices, options } = upload
+  const { name, options } = upload
   const key = await idempotencyOfUpload(call, upload)
   await call.awaitRead()
-  const { rights } = call.access
-  const zonesHere = zonesSeenBy(call.access)
-    .filter(({ id }) => rights?.allows('manage', { zoneId: id }) ?? true)
-    .map(zone => zone.name)
-  const hasLongSettings = (call.view.reads.cluster()?.commandVersion ?? 1) >= LONG_SETTINGS_VERSION
-  const allChoices = { ...choices, zonesHere, hasLongSettings }
-  const file = await readInProcess(content, allChoices, whenClientGone(call), {
-    included: upload.included,
-    lookUp: async names => {
-      await call.awaitRead()
-      return readNameAddresses(call.access, options.vrf, names)
-    },
-  })
-  await call.awaitRead()
+  const file = await parseUpload(call, upload)
   return planImport(uploaderOf(call), { name, file, options }, key)
 }
 
@@ -333,7 +289,7 @@ export function uploaderOf({ access, app }: Call): Uploader {
 }
 
 /** The import as it was before it was applied, so that a retry of the upload gets the first answer. */
-function asUploaded({ access, stored }: ImportView): ImportView {
+export function asUploaded({ access, stored }: ImportView): ImportView {
   const progress = { taken: 0, refused: 0, made: 0, kept: 0, endedMs: null }
   return new ImportView(access, { ...stored, ...progress, state: 'planned' })
 }
@@ -350,7 +306,7 @@ function isVisible({ caller, access }: Call, stored: StoredImport): boolean {
 }
 
 /** @throws Refused import-not-found */
-function findImport(call: Call, uid = call.param('id')): ImportView {
+export function findImport(call: Call, uid = call.param('id')): ImportView {
   const storedImport = call.view.reads.imports.import(uid)
   if (storedImport !== null && isVisible(call, storedImport))
     return new ImportView(call.access, storedImport)

@@ -1,0 +1,15 @@
+// What the planner says about the entries of a source, and about cloud networks that it places.
+
+export const sourceTemplates = {
+  'row-not-listed': 'not listed since {time}',
+  'row-removed-after': 'it will be removed after {time}',
+  'row-listed-again': 'it is listed again',
+  'row-adopted': 'the source adopts it',
+  'row-ends-with-network': 'the cloud keeps it for itself, so it now ends with its network',
+  'row-vpc-overlaps': '{vpc} overlaps {other}',
+  'row-vpc-refused': 'it belongs to {vpc}, which is refused',
+  'row-vpc-fits':
+    'it was reserved for a refused cloud network, and a listed network now takes its place',
+  'row-listing-incomplete':
+    'Some lines of the listing could not be read, so nothing becomes missing and no missing entry is removed.',
+} as const

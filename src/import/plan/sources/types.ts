@@ -1,0 +1,26 @@
+// What the planner needs to know about the source whose listing it plans.
+import type { Allocation, Network, Reservation, SourceMarks } from '../../../ledger/index.js'
+
+/** Something that a source can own. `vrf` is the name of its VRF. */
+export type SourceEntry = { readonly vrf: string } & (
+  | { readonly kind: 'network'; readonly stored: Network }
+  | { readonly kind: 'allocation'; readonly stored: Allocation }
+  | { readonly kind: 'reservation'; readonly stored: Reservation }
+)
+
+export type SourceTerms = {
+  readonly name: string
+  /** null before the first run. */
+  readonly id: number | null
+  /** null: missing entries are never removed. */
+  readonly pruneAfterMs: number | null
+  readonly adopt: boolean
+  readonly force: boolean
+  /** False if a line was unread or unparsable. Such a line may list any entry. */
+  readonly isComplete: boolean
+  readonly nowMs: number
+  /** The source's live entries that the caller may see, networks first. Yields null for the others. */
+  ownedEntries(): Iterable<SourceEntry | null>
+  /** Whether any source owns the entry. */
+  hasSource(stored: SourceMarks): boolean
+}

@@ -1,0 +1,171 @@
+// Plans a source's run. A run that has steps is stored as a preview; one that has none is only recorded.
+import {
+  type Listing,
+  type PlanParts,
+  reportsDifference,
+  requireFittingListing,
+  results,
+  type ShownRow,
+  type SourceEntry,
+  type SourceTerms,
+  unpackRows,
+} from '../../import/index.js'
+import {
+  type IdempotencyKey,
+  SOURCE_VERSION,
+  type Source,
+  type SourceRun,
+} from '../../ledger/index.js'
+import type { Access } from '../access.js'
+import { allPages } from '../all-pages.js'
+import { Refused } from '../refusals.js'
+import { requireVersion } from '../require-version.js'
+import { visitInSlices } from '../time-slicer.js'
+import {
+  type ImportMetadata,
+  makeImportPlan,
+  type StoredPlan,
+  storePlan,
+  submitWithRetry,
+  type Upload,
+  type Uploader,
+} from './store-plan.js'
+
+export type RunRequest = Pick<SourceTerms, 'name' | 'pruneAfterMs' | 'adopt' | 'force'> & {
+  /** null clears the interval, and undefined keeps it. */
+  readonly expectedIntervalMs: number | null | undefined
+  /** Whether a run without steps stays unrecorded. */
+  readonly isPreview: boolean
+}
+/** A run may end in either of two commands, and each needs a key of its own. */
+export type RunKeys = Readonly<Record<'preview' | 'record', IdempotencyKey | null>>
+export type UnchangedRun = {
+  readonly about: ImportMetadata
+  readonly parts: PlanParts
+  readonly replayedFrom: number | null
+}
+type ListingUpload = Upload & { readonly file: { readonly listing: Listing } }
+
+/** Call `read` first. @returns null before its first run @throws GatewayError, Refused */
+export function sourceToRun(access: Access, name: string): Source | null {
+  const { reads } = access.service.internal.store
+  requireVersion(reads, SOURCE_VERSION)
+  const source = reads.sources.byName(name)
+  if (source === null) return null
+  const isAdmin = access.rights?.permits('admin') ?? true
+  if (!isAdmin && source.userId !== access.caller?.user.id)
+    throw new Refused({ code: 'source-not-yours', name })
+  // A plan that is made now would see only a part of that run's changes.
+  const last = source.lastImportUid === null ? null : reads.imports.import(source.lastImportUid)
+  if (last?.state === 'applying' || last?.state === 'undoing')
+    throw new Refused({ code: 'source-running', name, uid: last.uid })
+  return source
+}
+
+/** Call `read` first. @throws GatewayError, ListingRefused, Refused, ServiceRefused */
+export async function planSourceRun(
+  uploader: Uploader,
+  upload: ListingUpload,
+  request: RunRequest,
+  keys: RunKeys,
+): Promise<StoredPlan | UnchangedRun> {
+  const { access } = uploader
+  const { file } = upload
+  const source = sourceToRun(access, request.name)
+  requireFittingListing(source, file)
+  const terms = termsOf(access, source, request, file)
+  const options = { ...upload.options, existing: 'keep', source: terms } as const
+  const plan = await makeImportPlan(uploader, { ...upload, options })
+  const { parts } = plan
+  const about = { ...plan.about, differs: await differs(access, parts) }
+  const { name, expectedIntervalMs = source?.expectedIntervalMs ?? null } = request
+  const run: SourceRun = {
+    name,
+    id: terms.id,
+    lastRunRevision: source?.lastRunRevision ?? 0,
+    format: file.kind,
+    // A listing may lack some of the source's accounts, for example while they have no VPC.
+    accounts: [...(source?.accounts.length ? source.accounts : file.listing.accounts)],
+    expectedIntervalMs,
+    refusedCount: countOf(parts, 'refused'),
+  }
+  if (parts.stepCount > 0) return storePlan(uploader, { ...plan, about, source: run }, keys.preview)
+  const record = { type: 'source.record-run', run } as const
+  const replayedFrom = request.isPreview
+    ? null
+    : await submitWithRetry(uploader, record, keys.record, SOURCE_VERSION)
+  return { about, parts, replayedFrom }
+}
+
+/** The first `limit` rows that are not `same`. @param rowsOfPart gives a part's rows in their stored form */
+export async function notableRows(
+  access: Access,
+  { counts }: ImportMetadata,
+  rowsOfPart: (part: number) => string | undefined,
+  limit: number,
+): Promise<ShownRow[]> {
+  const rows: ShownRow[] = []
+  const collect = ([part, ofPart]: readonly [number, readonly number[]]): void => {
+    const isNotable = ofPart.some((count, at) => count > 0 && results[at] !== 'same')
+    const packed = isNotable && rows.length < limit && rowsOfPart(part)
+    if (packed) rows.push(...unpackRows(packed).filter(({ result }) => result !== 'same'))
+  }
+  await visitInSlices(access, counts.entries(), collect, 1)
+  return rows.slice(0, limit)
+}
+
+function termsOf(
+  access: Access,
+  source: Source | null,
+  { name, pruneAfterMs, adopt, force }: RunRequest,
+  { listing, unread }: ListingUpload['file'],
+): SourceTerms {
+  const { store } = access.service.internal
+  return {
+    name,
+    id: source?.id ?? null,
+    pruneAfterMs,
+    adopt,
+    force,
+    isComplete: listing.unparsable === 0 && unread.count === 0,
+    nowMs: access.service.nowMs(),
+    ownedEntries: () => (source === null ? [] : ownedEntries(access, source)),
+    hasSource: ({ sourceId }) =>
+      sourceId !== undefined && store.reads.sources.byId(sourceId) !== null,
+  }
+}
+
+/** An entry that the caller cannot see matches no row, so it is withheld instead of becoming missing. */
+function* ownedEntries(access: Access, { id }: Source): Generator<SourceEntry | null> {
+  const { store } = access.service.internal
+  const vrfOf = ({ vrfId }: SourceEntry['stored']): string => store.reads.vrf(vrfId)?.name ?? ''
+  for (const stored of allPages(page => store.reads.sources.networks(id, page))) {
+    const isShown = access.visibility?.showsNetwork(stored) ?? true
+    yield isShown ? { kind: 'network', vrf: vrfOf(stored), stored } : null
+  }
+  for (const stored of allPages(page => store.reads.sources.allocations(id, page))) {
+    const isShown = access.visibility?.showsContent(stored) ?? true
+    yield isShown ? { kind: 'allocation', vrf: vrfOf(stored), stored } : null
+  }
+  for (const stored of allPages(page => store.reads.sources.reservations(id, page))) {
+    const isShown = access.visibility?.showsContent(stored) ?? true
+    yield isShown ? { kind: 'reservation', vrf: vrfOf(stored), stored } : null
+  }
+}
+
+async function differs(access: Access, parts: PlanParts): Promise<boolean> {
+  if (parts.stepCount > 0 || countOf(parts, 'missing') > 0) return true
+  let isFound = false
+  const search = ([part, counts]: readonly [number, readonly number[]]): void => {
+    if (isFound || counts[results.indexOf('left-out')] === 0) return
+    isFound = unpackRows(parts.part(part).rows).some(
+      ({ result, clauses }) => result === 'left-out' && reportsDifference(clauses),
+    )
+  }
+  await visitInSlices(access, parts.counts.entries(), search, 1)
+  return isFound
+}
+
+function countOf({ counts }: PlanParts, result: ShownRow['result']): number {
+  return counts.reduce((sum, ofPart) => sum + (ofPart[results.indexOf(result)] ?? 0), 0)
+}
