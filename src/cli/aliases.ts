@@ -16,6 +16,7 @@ export const ALIASES: ReadonlyMap<string, readonly Verb[]> = new Map<string, Ver
   ['zone set', ['edit']],
   ['dhcp set', ['add', 'edit']],
   ['dhcp off', ['delete']],
+  ['source forget', ['delete']],
   ['pool create', ['add']],
   ['rtrd create', ['add']],
   ['number create', ['add']],

@@ -126,6 +126,11 @@ export const networkCommands: readonly CommandEntry[] = [
     load: async io => (await import('./commands/imports/import.js')).importCommand(io),
   },
   {
+    name: 'source',
+    description: 'list, show and forget the sources that own imported entries',
+    load: async io => (await import('./commands/imports/source.js')).sourceCommand(io),
+  },
+  {
     name: 'export',
     description:
       'export data to a file, for a spreadsheet, NetBox, a firewall, a DHCP or a DNS server',

@@ -5,7 +5,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Planning:': ['network', 'site', 'vrf', 'range', 'reservation', 'vlan', 'pool', 'number', 'rtrd'],
   'Search and history:': ['search', 'who', 'history', 'undo', 'watch'],
   'DNS, DHCP and scans:': ['zone', 'record', 'dhcp', 'scan', 'seen'],
-  'Import, export and integrations:': ['import', 'export', 'webhook', 'docker-plugin'],
+  'Import, export and integrations:': ['import', 'source', 'export', 'webhook', 'docker-plugin'],
   'Users and permissions:': ['user', 'team', 'grant', 'access', 'token'],
   'Cluster operations:': [
     'serve',

@@ -9,6 +9,7 @@ export const nameKinds = [
   'reservations',
   'ranges',
   'webhooks',
+  'sources',
   'sites',
   'vrfs',
   'zones',

@@ -71,6 +71,15 @@ export { isOwnOf, requireManage } from './access/ownership.js'
 export { refusedSignIn } from './access/provider-sign-in.js'
 export { rateLimitAddress } from './access/rate-limit-address.js'
 export {
+  requireSeenSource,
+  type SeenSource,
+  type SourceEntry,
+  seenEntryPage,
+  seenSourcePage,
+  sourceAsSeen,
+  sourceEntryTypes,
+} from './access/seen-sources.js'
+export {
   callerOfToken,
   checkPassword,
   issueToken,

@@ -60,6 +60,7 @@ export const COMMANDS: { readonly [command: string]: readonly string[] } = {
   'seen forget': ['net-1'],
   'site delete': ['jena --with-contents'],
   'site rename': ['jena gera'],
+  'source forget': ['listing'],
   'team delete': ['servers'],
   undo: ['REVISION'],
   'user delete': ['robot'],

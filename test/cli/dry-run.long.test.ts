@@ -7,6 +7,8 @@ import { createProgram, type ProcessIo } from '../../src/cli/index.js'
 import { localClusterCommands, localCommands } from '../../src/cli/local/index.js'
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
 import { decodeJoinToken, type JoinToken, softwareVersion } from '../../src/lib/index.js'
+import { host } from '../ledger/import-samples.js'
+import { applyRun } from '../support/source-runs.js'
 import { t } from '../support/tap.js'
 import { COMMANDS, PLANNING_COMMANDS, ROUTES, SETUP, SHEET } from './dry-run-cases.js'
 import { startWorld, type World } from './recorded-outputs-world.js'
@@ -97,6 +99,7 @@ t.test('dry runs', async t => {
   await world.happen('a node is stopped during a held upgrade')
   writeFileSync(join(world.directory, 'hosts.csv'), SHEET)
   values.set('IMPORT', /--undo (\w+)/.exec(await succeed('import DIR/hosts.csv --yes'))?.[1] ?? '')
+  applyRun(gateway, 'listing', [host('10.1.0.6')])
   await succeed('allocate --ip 10.1.0.5')
   values.set('REVISION', String(revision()))
 

@@ -19,6 +19,7 @@ const tables: Fates = {
   history:
     'changes change_blocks network_changes past_allocations past_numbers past_reservations site_changes',
   scans: 'sightings scans',
+  sources: 'sources',
   access: 'users api_tokens signing_keys revocations login_failures teams grants zone_keys',
   'personal things':
     'preferences saved_filters notifications notification_rules crossings comments shares',
@@ -35,6 +36,7 @@ const common: Fates = {
   vrf: 'vrf_id',
   network: 'network_id',
   expires_at: 'expires_ms',
+  sources: 'source_id missing_since_ms is_cloud',
 }
 const span = { address: 'family first', last_address: 'last' }
 

@@ -27,6 +27,7 @@ const nameSources: { readonly [Kind in NameKind]?: NameSource } = {
   reservations: { path: '/api/v1/reservations', fields: ['id'], paged: true },
   ranges: { path: '/api/v1/ranges', fields: ['id', 'name'], paged: true },
   webhooks: { path: '/api/v1/webhooks', fields: ['id'] },
+  sources: { path: '/api/v1/sources', fields: ['name'], paged: true },
   sites: { path: '/api/v1/sites', fields: ['slug'] },
   vrfs: { path: '/api/v1/vrfs', fields: ['name'] },
   zones: { path: '/api/v1/zones', fields: ['name'], rowsField: 'zones' },

@@ -24,6 +24,7 @@ export const ROW_KINDS: Readonly<Record<string, RowKind>> = {
     sometimes: `mac_address former_mac_addresses device_type location assigned_to custom_fields
       release_reason range_id outside unpublished duplicate_mac holders shared
       moved_from moved_to other_macs has_dhcp_settings tenant site role inherited`,
+    added: 'source missing_since',
   },
   AuditEntry: {
     always: 'timestamp action resource details subject hostname network_id user revision n',
@@ -114,6 +115,7 @@ export const ROW_KINDS: Readonly<Record<string, RowKind>> = {
     sometimes: `gateway vlan_id location custom_fields tenant site role status all_usable vlan
       range_count gateway_name outside fullness adopted_allocations holders inherited
       fullness_size fullness_used fullness_free fullness_free_outside_ranges`,
+    added: 'source missing_since',
   },
   NetworkStats: {
     always: `network_id total_ips allocated_ips reserved_ips available_ips utilization_percent
@@ -144,6 +146,7 @@ export const ROW_KINDS: Readonly<Record<string, RowKind>> = {
     always: `id network_id ip cidr reason reserved_by status created_at expires_at discovered
       revision`,
     sometimes: 'kept hostname mac_address assigned_to description tags custom_fields',
+    added: 'source missing_since',
   },
   RtrdPool: {
     always: `id name description pool_type format_type admin_value format_display range_start

@@ -657,6 +657,7 @@ export type Paths = {
           | 'webhook-stopped'
           | 'scope-unserved'
           | 'cluster'
+          | 'source-stopped'
           | undefined
         readonly status?: 'open' | 'resolved' | 'all' | undefined
         readonly severity?: 'low' | 'medium' | 'high' | 'critical' | undefined
@@ -2793,6 +2794,53 @@ export type Paths = {
       }
       body: Api.SiteRename
       answer: Api.SiteRenamed
+    }
+  }
+  '/api/v1/sources': {
+    GET: {
+      query?: {
+        readonly limit?: number | undefined
+        readonly cursor?: string | undefined
+        readonly level?: 'linearizable' | 'weak' | 'none' | undefined
+        readonly freshness?: string | undefined
+        readonly min_revision?: number | undefined
+      }
+      answer: ReadonlyArray<Api.Source>
+    }
+  }
+  '/api/v1/sources/{name}': {
+    GET: {
+      params: {
+        name: string | number
+      }
+      query?: {
+        readonly level?: 'linearizable' | 'weak' | 'none' | undefined
+        readonly freshness?: string | undefined
+        readonly min_revision?: number | undefined
+      }
+      answer: Api.Source
+    }
+    DELETE: {
+      params: {
+        name: string | number
+      }
+      answer: undefined
+    }
+  }
+  '/api/v1/sources/{name}/entries': {
+    GET: {
+      params: {
+        name: string | number
+      }
+      query?: {
+        readonly missing?: boolean | undefined
+        readonly limit?: number | undefined
+        readonly cursor?: string | undefined
+        readonly level?: 'linearizable' | 'weak' | 'none' | undefined
+        readonly freshness?: string | undefined
+        readonly min_revision?: number | undefined
+      }
+      answer: ReadonlyArray<Api.SourceEntry>
     }
   }
   '/api/v1/sources/{name}/runs': {

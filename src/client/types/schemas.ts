@@ -228,6 +228,8 @@ export type Allocation = {
   readonly site?: string | undefined
   readonly role?: string | undefined
   readonly inherited?: InheritedLabels | undefined
+  readonly source?: string | undefined
+  readonly missing_since?: string | undefined
   readonly warnings?: ReadonlyArray<Warning> | undefined
 }
 
@@ -2449,6 +2451,8 @@ export type Network = {
   readonly adopted_allocations?: number | undefined
   readonly holders?: ReadonlyArray<string> | undefined
   readonly inherited?: InheritedLabels | undefined
+  readonly source?: string | undefined
+  readonly missing_since?: string | undefined
   readonly warnings?: ReadonlyArray<Warning> | undefined
 }
 
@@ -2520,6 +2524,8 @@ export type NetworkInTree = {
   readonly child_count?: number | undefined
   readonly child_cidrs?: ReadonlyArray<string> | undefined
   readonly label_names?: LabelNames | undefined
+  readonly source?: string | undefined
+  readonly missing_since?: string | undefined
 }
 
 export type NetworkLabels = {
@@ -3440,6 +3446,8 @@ export type Reservation = {
   readonly description?: string | null | undefined
   readonly tags?: ReadonlyArray<string> | undefined
   readonly custom_fields?: { readonly [name: string]: string | number | boolean } | undefined
+  readonly source?: string | undefined
+  readonly missing_since?: string | undefined
   readonly warnings?: ReadonlyArray<Warning> | undefined
 }
 
@@ -3914,6 +3922,30 @@ export type SiteVlan = {
   readonly name: string | null
 }
 
+export type Source = {
+  readonly name: string
+  readonly owner: string | null
+  readonly format: string
+  readonly account: string | null
+  readonly expected_interval_seconds: number | null
+  readonly last_run_at: string
+  readonly last_import_id: string | null
+  readonly entry_count: number
+  readonly missing_count: number
+  readonly refused_count: number | null
+  readonly overdue: boolean
+}
+
+export type SourceEntry = {
+  readonly type: 'network' | 'allocation' | 'reservation'
+  readonly id: string
+  readonly value: string
+  readonly vrf: string
+  readonly network_id: string | null
+  readonly name: string | null
+  readonly missing_since: string | null
+}
+
 export type SourceRun = {
   readonly source: string
   readonly differs: boolean
@@ -4177,6 +4209,8 @@ export type TakenAddress = {
   readonly discovered?: boolean | undefined
   readonly kept?: boolean | undefined
   readonly ends_at: string | null
+  readonly source?: string | undefined
+  readonly missing_since?: string | undefined
 }
 
 export type Team = {
@@ -4463,6 +4497,7 @@ export type VrfAlert = {
     | 'webhook-stopped'
     | 'scope-unserved'
     | 'cluster'
+    | 'source-stopped'
   readonly severity: 'low' | 'medium' | 'high' | 'critical'
   readonly message: string
   readonly vrf: string

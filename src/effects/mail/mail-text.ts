@@ -68,6 +68,7 @@ const english: Translation = {
     'webhook-stopped': 'webhook stopped',
     'scope-unserved': 'DHCP scope not served',
     cluster: 'cluster',
+    'source-stopped': 'source stopped',
   },
   labels: {
     severity: 'Severity',
@@ -95,6 +96,8 @@ const english: Translation = {
       `${figure === 1 ? 'a webhook has' : `${figure} webhooks have`} stopped (for the reason: ipam webhook list)`,
     'scope-unserved': ({ subject }) => `no node serves the DHCP scope ${subject}`,
     cluster: ({ trouble }) => firstClause(trouble?.message ?? ''),
+    'source-stopped': ({ subject, figure }) =>
+      `${figure === 1 ? `the source ${subject} has` : `${figure} sources have`} stopped running (see: ipam source list)`,
   },
   unservedAdvice: 'Its clients get no address. For the reason: ipam dhcp show',
   alsoUnserved: 'Also not served',
@@ -115,6 +118,7 @@ const chinese: Translation = {
     'webhook-stopped': 'Webhook 已停止',
     'scope-unserved': 'DHCP 作用域无节点服务',
     cluster: '集群',
+    'source-stopped': '导入来源已停止',
   },
   labels: {
     severity: '级别',
@@ -141,6 +145,8 @@ const chinese: Translation = {
     'webhook-stopped': ({ figure }) => `${figure} 个 Webhook 已停止（查看原因：ipam webhook list）`,
     'scope-unserved': ({ subject }) => `没有节点为 DHCP 作用域 ${subject} 提供服务`,
     cluster: ({ trouble }) => `集群需要处理：${firstClause(trouble?.message ?? '')}`,
+    'source-stopped': ({ subject, figure }) =>
+      `${figure === 1 ? `导入来源 ${subject} ` : `${figure} 个导入来源`}已停止运行（查看：ipam source list）`,
   },
   unservedAdvice: '其客户端无法获得地址。查看原因：ipam dhcp show',
   alsoUnserved: '同样无节点服务的作用域',

@@ -2,10 +2,12 @@
 
 import { type Static, type TObject, Type } from '@sinclair/typebox'
 import type { Alert } from '../../ledger/index.js'
-import { severities } from '../../ledger/index.js'
+import { NAME_SEPARATOR, severities } from '../../ledger/index.js'
 import { enumSchemaOf } from '../answer/schema-parts.js'
 import { timestamp } from '../answer/timestamps.js'
 import type { Language } from '../request/language.js'
+
+const SOURCES_NAMED_MAX = 20
 
 type AlertFacts = Pick<Alert, 'kind' | 'severity' | 'subject' | 'figure' | 'trouble'>
 
@@ -54,6 +56,13 @@ export function alertMessage(alert: AlertFacts, language: Language): string {
       return language === 'zh'
         ? `因投递持续失败、令牌被吊销或创建者失去权限而停止：${subject}`
         : `Stopped, because deliveries kept failing, the token was revoked or the owner lost access: ${subject}.`
+    case 'source-stopped': {
+      const listed = subject.split(NAME_SEPARATOR, SOURCES_NAMED_MAX).join(NAME_SEPARATOR)
+      const names = figure > SOURCES_NAMED_MAX ? `${listed}, …` : listed
+      return language === 'zh'
+        ? `以下导入来源未在预期间隔内完成运行：${names}。请检查运行导入的任务的输出`
+        : `No run has completed within the expected interval for the ${figure === 1 ? 'source' : 'sources'} ${names}. Check the output of the job that runs the import.`
+    }
     case 'expiry':
       return language === 'zh'
         ? `${subject}的分配将于${timestamp(figure)}到期`

@@ -91,6 +91,7 @@ export const alertKinds = new NameCodes('kind of alert', [
   'webhook-stopped',
   'scope-unserved',
   'cluster',
+  'source-stopped',
 ])
 
 export const severities = new NameCodes('severity of an alert', [

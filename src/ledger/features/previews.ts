@@ -43,6 +43,7 @@ export const PREVIEWS: ReadonlyMap<Command['type'], 'rollback' | 'discard'> = ne
   ['reservation.cancel', 'rollback'],
   ['sightings.forget', 'rollback'],
   ['webhook.delete', 'rollback'],
+  ['source.forget', 'rollback'],
   ['pool.delete', 'discard'],
   ['zone-key.delete', 'discard'],
   ['zone-key.revoke', 'discard'],

@@ -1,5 +1,11 @@
-// Connects the jobs that raise alerts about the cluster and about unserved DHCP scopes to a running member.
-import { jobWakeups, ServingJob, type TroubleFindings, TroubleJob } from '../../effects/index.js'
+// Connects the jobs that raise alerts about the cluster, unserved DHCP scopes and stopped sources to a running member.
+import {
+  jobWakeups,
+  ServingJob,
+  SourceJob,
+  type TroubleFindings,
+  TroubleJob,
+} from '../../effects/index.js'
 import { isDhcpOn, NOWHERE } from '../../ledger/index.js'
 import { systemClock } from '../../raft/index.js'
 import {
@@ -59,7 +65,14 @@ export function startHealthJobs(
       openAlerts: networkId => store.reads.openAlertsOf(networkId),
     },
   )
+  const sources = new SourceJob({
+    ...common,
+    sources: () => store.reads.sources.all(),
+    openAlerts: () => store.reads.openAlertsOf(NOWHERE),
+    entryTimeMs: () => driver.entryTimeMs(),
+  })
   return () => {
+    sources.close()
     troubles.close()
     serving.close()
   }

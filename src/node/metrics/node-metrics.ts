@@ -1,5 +1,6 @@
 // The metrics of Raft, the store, mail, webhooks and pending commands, under their Prometheus names.
 import type { MailJobDependencies, WebhookJobDependencies } from '../../effects/index.js'
+import { overdueNames } from '../../ledger/index.js'
 import {
   addCounter,
   addGauge,
@@ -249,6 +250,12 @@ export function addNodeGauges(
     'ipam_mails_waiting',
     `Alert mails that no mail server has accepted yet, counted up to ${MAILS_COUNTED_MAX}`,
     () => store.reads.alertsToMail(MAILS_COUNTED_MAX).length,
+  )
+  addGauge(
+    registry,
+    'ipam_sources_overdue',
+    'Sources of imports that have not run within their expected interval',
+    () => overdueNames(store.reads.sources.all(), raft.entryTimeMs()).length,
   )
   for (const [name, description] of [
     ['changes', 'changes (history)'],

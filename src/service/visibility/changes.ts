@@ -5,7 +5,7 @@ import { isFailure } from '../../lib/index.js'
 import type { AlertReads, HistoryReads, Reads } from '../../store/index.js'
 import { closed, closedBut, type Visibility } from './visibility.js'
 
-type ChangeReads = HistoryReads & AlertReads & Pick<Reads, 'webhooks' | 'imports' | 'sources'>
+type ChangeReads = HistoryReads & AlertReads & Pick<Reads, 'webhooks' | 'imports'>
 
 export function scopedChanges(visibility: Visibility): ChangeReads {
   const refuse = closed(visibility)
@@ -28,7 +28,6 @@ export function scopedChanges(visibility: Visibility): ChangeReads {
     alertsToMail: refuse,
     // These two belong to their makers, not to a place: see `isOwnOf`.
     imports: visibility.whole.imports,
-    sources: visibility.whole.sources,
     webhooks: closedBut(visibility, {
       webhook: id => visibility.whole.webhooks.webhook(id),
       allWebhooks: () => visibility.whole.webhooks.allWebhooks(),

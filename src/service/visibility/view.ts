@@ -11,6 +11,7 @@ import { scopedIdentities } from './identities.js'
 import { scopedNetworks } from './networks.js'
 import { scopedPools } from './pools.js'
 import { scopedSearchIndex } from './search-index.js'
+import { scopedSources } from './sources.js'
 import { scopedTagUses } from './tag-uses.js'
 import { closed, closedBut, type Visibility } from './visibility.js'
 
@@ -45,6 +46,7 @@ function scopedReads(visibility: Visibility): Reads {
     identities: () => scopedIdentities(visibility),
     tagUses: visibility.untilNextEntry(() => scopedTagUses(visibility, reads)),
     inNetworks: refuse,
+    sources: scopedSources(visibility),
     holderPage: scopedHolderPage(visibility),
     holderRows: closedBut(visibility, {}),
     // The zones are not filtered, because any of them can determine the DNS name of a visible allocation. Code that

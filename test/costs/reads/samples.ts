@@ -1,7 +1,10 @@
 // Values for the parameters of the GET routes. Where possible they select something at one site, so that the response
 // has the same size in both companies.
+
 import { uuidFromId } from '../../../src/lib/index.js'
 import { routes } from '../../http/contract/recorded-answers-world.js'
+import { host as hostStep } from '../../ledger/import-samples.js'
+import { applyRun } from '../../support/source-runs.js'
 import type { CompanyServer } from './company-server.js'
 
 type Values = { readonly [name: string]: string | number }
@@ -55,6 +58,8 @@ async function addOtherObjects(server: CompanyServer): Promise<Values> {
   await add('/api/v1/webhooks', { url: WEBHOOK_URL })
   await add('/api/v1/imports', `Subnet,Description\n${four(41)}.0/24,Imported\n`)
   await server.applyImport(String(ids['/api/v1/imports']))
+  applyRun(server.harness.gateway, 'listing', [hostStep(`${four(41)}.5`)])
+  ids['/api/v1/sources'] = 'listing'
   await add(
     '/api/v1/ip-pools',
     { name: 'links', pool_type: 'ipv4', cidr: `${four(40)}.0/24` },

@@ -362,6 +362,10 @@ const native: Classes = {
     ask('POST imports', 'Subnet,Core A\n10.{k}.{n}.0/24,10.{k}.{n}.1\n'),
     ask('POST imports/{it}/apply'),
   ),
+  listSources: list('sources'),
+  // Who sees which source depends on its owner; see sources.long.test.ts.
+  ...all('readSource listSourceEntries', { kind: 'own', isChange: false }),
+  forgetSource: job('DELETE sources/listing'),
   listChangeWebhooks: job('GET webhooks'),
   createChangeWebhook: job('POST webhooks', webhook, 'webhook'),
   readChangeWebhook: job('GET webhooks/webhook-{webhook}'),

@@ -3,6 +3,8 @@
 import type { Test } from 'tap'
 import type { OpenApiDocument } from '../../../src/http/operations/openapi.js'
 import type { Level, Role } from '../../../src/ledger/index.js'
+import { host } from '../../ledger/import-samples.js'
+import { applyRun } from '../../support/source-runs.js'
 import { t } from '../../support/tap.js'
 import type { AccessClass } from './access-class.js'
 import { accessClasses } from './access-classes.js'
@@ -133,11 +135,19 @@ t.test('every operation has a class, and every class an operation', async t => {
   t.comment(`${operations.size} operations, ${Object.keys(callers).length} callers`)
 })
 
+/** It belongs to the caller's user if that user may import on the blue side, and otherwise to the admin. */
+function addSource({ office }: AccessWorld, { role, grant }: Caller): void {
+  const mayImport = role === 'manager' || grant?.join() === 'blue,manage'
+  const userId = office.user(mayImport ? 'anna' : 'admin').id
+  applyRun(office.harness.gateway, 'listing', [host('10.1.7.99')], { userId })
+}
+
 async function askEverything(t: Test, caller: Caller): Promise<void> {
   const world = await AccessWorld.open(t, ['blue', 'red'])
   const { role, grant } = caller
   if (role !== null) await world.office.addUser('anna', role)
   if (grant !== undefined) await world.grant('anna', ...grant)
+  addSource(world, caller)
   let token = await tokenOf(world, caller)
   const wrong: string[] = []
   for (const [id, accessClass] of Object.entries(accessClasses)) {

@@ -3,7 +3,9 @@ import type { OpenApiDocument } from '../../../src/http/operations/openapi.js'
 import { inventoryStubRoutes } from '../../../src/http/surfaces/netbox/inventory/inventory-stubs.js'
 import { COMMAND_VERSION } from '../../../src/ledger/index.js'
 import { decodeJoinToken } from '../../../src/lib/index.js'
+import { host as hostStep } from '../../ledger/import-samples.js'
 import { apiExamples } from '../../support/api-examples.js'
+import { applyRun } from '../../support/source-runs.js'
 import { netboxAvailable, netboxBodies } from '../netbox/netbox-bodies.js'
 import { PASSWORD } from '../subnet/office.js'
 import { askEachKindOfStep, askForThingsOfOthers } from './recorded-answers-permissions.js'
@@ -42,6 +44,9 @@ const laterRoutes = [
   'deleteSite',
   'createZoneKey',
   'deleteZoneKey',
+  'readSource',
+  'listSourceEntries',
+  'forgetSource',
 ]
 
 export async function askEverything(world: World): Promise<void> {
@@ -87,6 +92,10 @@ async function askLaterRoutes(world: World): Promise<void> {
   await make('POST /api/v1/zones', { name: 'keys.example' })
   await world.ask(`POST ${keys}`, { name: 'certs', names: ['*'], types: ['TXT'] })
   await world.ask(`DELETE ${keys}/certs`)
+  applyRun(world.ipam.gateway, 'listing', [hostStep('198.19.0.99')])
+  await world.ask('GET /api/v1/sources/listing')
+  await world.ask('GET /api/v1/sources/listing/entries')
+  await world.ask('DELETE /api/v1/sources/listing')
   // Without Raft, only a change that is already in effect can complete.
   const { harness } = world.ipam.office
   const membership = { ...harness.raftStatus.membership, learners: [20] }
@@ -225,7 +234,10 @@ async function askReads(world: World, madeIds: Ids): Promise<void> {
     ipamPreviewNextRegion: '?country=India',
   }
   for (const { method, paths, id } of routes)
-    if ((method === 'GET' || method === 'OPTIONS') && !joiningRoutes.includes(id))
+    if (
+      (method === 'GET' || method === 'OPTIONS') &&
+      ![...joiningRoutes, ...laterRoutes].includes(id)
+    )
       await world.ask(`${method} ${withIds(paths[0], ids)}${queries[id] ?? ''}`)
 }
 

@@ -1,5 +1,9 @@
 // A small company in which every list has several rows.
+
 import { CompanyServer } from '../../costs/reads/company-server.js'
+import { host } from '../../ledger/import-samples.js'
+import { subnet } from '../../ledger/office.js'
+import { applyRun, reserveStep } from '../../support/source-runs.js'
 import type { StoreGateway } from '../../support/store-gateway.js'
 import { lease } from '../dhcp/dhcp-leases.js'
 
@@ -70,6 +74,13 @@ export async function openPagingWorld(): Promise<World> {
     '/imports?name=dhcpd.conf',
     ['subnet 172.20.0.0 netmask 255.255.255.0 { }', ...hosts].join('\n'),
   )
+  for (const n of [1, 2, 3])
+    applyRun(server.harness.gateway, `listing-${n}`, [
+      subnet(`172.21.${n}.0/24`),
+      host(`172.21.${n}.5`),
+      host(`172.21.${n}.6`),
+      reserveStep(`172.21.${n}.7`),
+    ])
   const under = (path: string, ...lists: string[]) => lists.map(list => `${path}${list}`)
   return {
     server,
@@ -95,6 +106,7 @@ export async function openPagingWorld(): Promise<World> {
       '/ranges/{id}/free-addresses': [`/ranges/${range.id}/free-addresses`],
       '/rtrd-pools/{name}/allocations': ['/rtrd-pools/targets1/allocations'],
       '/search': [`/search?q=${name}-web`],
+      '/sources/{name}/entries': ['/sources/listing-1/entries'],
       '/webhooks/{id}/deliveries': ['/webhooks/webhook-1/deliveries'],
       '/zones': under('/zones', '', '?sort=name'),
       '/zones/{name}/names': [`/zones/${zone}/names`],

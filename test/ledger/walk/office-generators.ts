@@ -71,6 +71,7 @@ export const officeGenerators = {
     ),
     servedIds: draw.list(0, 2, () => draw.id(draw.networks())),
   }),
+  'alerts.sources': () => ({}),
   'backup.note': draw => ({
     index: draw.rarely(Number.MAX_SAFE_INTEGER, draw.integer(0, 20)),
     timeMs: draw.beforeMs(),

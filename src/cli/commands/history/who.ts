@@ -141,6 +141,7 @@ async function readRelationLines(
         .join(', ')
     const isStatic = state === 'allocation' && holder !== null && !holder.dhcp
     return {
+      ...(holder !== null && (await readSourceLines(client, state, holder.resource))),
       ...(isStatic && (await readHostLines(client, holder.resource))),
       records: records.map(({ name, type }) => `${name} (${type})`).join(', '),
       ...settingLines(settings),
@@ -153,6 +154,19 @@ async function readRelationLines(
     if (error instanceof RefusedError && error.status === 404) return {}
     throw error
   }
+}
+
+/** The history does not name an entry's source, so the entry itself is read. */
+async function readSourceLines(client: Client, state: string, id: string): Promise<Lines> {
+  if (state !== 'allocation' && state !== 'reservation') return {}
+  const path = `/api/v1/${state}s/{id}` as const
+  const { answer } = await client.callWithHeaders<Api.Allocation | Api.Reservation>({
+    method: 'GET',
+    path,
+    params: { id },
+  })
+  const { source = '', missing_since: since } = answer
+  return { source, 'missing since': since === undefined ? '' : localTime(since) }
 }
 
 /** One line for each role, such as `dns server for: DHCP scope 10.1.10.0/24`. */

@@ -54,6 +54,7 @@ import { searchRoutes } from './search/search.js'
 import { sightingRoutes } from './sightings/sightings.js'
 import { renameSite } from './sites/site-rename.js'
 import { siteRoutes } from './sites/sites.js'
+import { sourceRoutes } from './sources/sources.js'
 import { transactionRoutes } from './transactions/transactions.js'
 
 export const mainSurface: Surface = {
@@ -87,6 +88,7 @@ export const mainSurface: Surface = {
     ...transactionRoutes,
     ...importRoutes,
     runSource,
+    ...sourceRoutes,
     ...exportRoutes,
     ...undoRoutes,
     ...systemRoutes,

@@ -28,6 +28,7 @@ import { holdersField } from '../../commands/holder-fields.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
 import { labelOf } from './networks/network-labels.js'
 import { inheritedOf, inheritedSchema, ownLabelSchema } from './sites/inherited-labels.js'
+import { sourceFields } from './sources/source-fields.js'
 
 const DUPLICATES_MAX = 10
 
@@ -191,6 +192,7 @@ export const Network = view<NetworkRow, NetworkContext>('Network', {
   ],
   holders: holdersField,
   inherited: inheritedField,
+  ...sourceFields<NetworkContext>(({ reads }) => reads),
 })
 
 type StatsContext = NetworkStatistics & { readonly reads: Reads }
@@ -325,6 +327,7 @@ export const Allocation = view<AllocationRow, Reads>('Allocation', {
   site: [ownLabelSchema, ({ tags }, reads) => labelOf(tags, 'site', reads)],
   role: [ownLabelSchema, ({ tags }, reads) => labelOf(tags, 'role', reads)],
   inherited: [inheritedSchema, inheritedOf],
+  ...sourceFields<Reads>(reads => reads),
 })
 
 function otherAddressField(side: 'movedFrom' | 'movedTo', what: string) {

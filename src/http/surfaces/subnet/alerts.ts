@@ -155,6 +155,7 @@ function valueOfAlert({ kind, figure }: Alert, { app }: Call): number {
     case 'expiry':
       return Math.max(0, Math.round(((figure - app.nowMs()) / DAY_MS) * 10) / 10)
     case 'webhook-stopped':
+    case 'source-stopped':
     case 'cluster':
     case 'conflict':
       return figure

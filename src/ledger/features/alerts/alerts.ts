@@ -16,7 +16,7 @@ import {
   isWorse,
 } from './alert-conditions.js'
 import { REVIEW_SUBJECTS_MAX } from './commands.js'
-import { Alert, NOWHERE } from './entities.js'
+import { Alert, type AlertKind, NAME_SEPARATOR, NOWHERE } from './entities.js'
 
 /** A review deletes at most this many old alerts, which leaves room for two alerts per subject in its row limit. */
 const OLD_ALERTS_DELETED_MAX = 100
@@ -74,6 +74,26 @@ export function reconcile(
   }
   for (const alert of open)
     if (!conditions.some(({ kind }) => kind === alert.kind)) resolveAlert(context, alert)
+}
+
+/**
+ * Keeps one alert that names everything of a kind that has stopped, so that a common cause leads to one mail. A
+ * further name raises the alert anew.
+ */
+export function reconcileNamed(
+  context: CommandContext,
+  kind: Extract<AlertKind, 'webhook-stopped' | 'source-stopped'>,
+  names: readonly string[],
+): void {
+  const openAlerts = () =>
+    context.rows.openAlertsAbout({ networkId: NOWHERE }).filter(alert => alert.kind === kind)
+  const named = new Set(openAlerts().flatMap(({ subject }) => subject.split(NAME_SEPARATOR)))
+  if (names.length === 0 || names.some(name => !named.has(name)))
+    reconcile(context, openAlerts(), [])
+  if (names.length === 0) return
+  const place = { networkId: NOWHERE, vrfId: NOWHERE, allocationId: null }
+  const about = { subject: names.join(NAME_SEPARATOR), figure: names.length }
+  reconcile(context, openAlerts(), [{ kind, severity: 'high', ...place, ...about }])
 }
 
 export function resolveAlert(context: CommandContext, alert: Alert): void {

@@ -30,6 +30,8 @@ export const alertCommands = {
   }),
   /** The networks whose DHCP scope no node serves, and those that are served again. */
   'alerts.serving': command(281, 17, 'cluster', { unservedIds: numbers, servedIds: numbers }),
+  /** Raises, updates or resolves the alert about sources that have stopped running. */
+  'alerts.sources': command(340, 20, 'cluster', {}),
 }
 
 export type AlertCommand = AnyCommandOf<typeof alertCommands>

@@ -1,5 +1,5 @@
 // Alerts: a network is filling up or has no free address, a lease is about to expire, an address has several MACs, a
-// DHCP scope may turn clients away, webhooks have stopped, or the cluster needs attention.
+// DHCP scope may turn clients away, webhooks or sources have stopped, or the cluster needs attention.
 
 import { count, historyAs, maybe, number, oneOf, text, time } from '../../declarations/field.js'
 import type { NameOf } from '../../declarations/name-codes.js'
@@ -10,8 +10,11 @@ import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 export type AlertKind = NameOf<typeof alertKinds>
 export type AlertSeverity = NameOf<typeof severities>
 
-/** The `networkId` and `vrfId` of the alerts about the cluster and about stopped webhooks. */
+/** The `networkId` and `vrfId` of the alerts about the cluster and about stopped webhooks or sources. */
 export const NOWHERE = 0
+
+/** Separates the webhooks or sources in an alert's subject. */
+export const NAME_SEPARATOR = ', '
 
 /** An item of the cluster's status. Its `code` is text, so that a new one needs no new command version. */
 export const troubleFields = {

@@ -4,6 +4,7 @@ import type { Feature } from '../../core/feature.js'
 import { markMailed, reviewAlerts } from './alerts.js'
 import { alertCommands } from './commands.js'
 import { recordServing, recordTroubles } from './reported-alerts.js'
+import { reviewSources } from './stopped-sources.js'
 
 export const alerts: Feature<typeof alertCommands> = {
   commands: alertCommands,
@@ -12,5 +13,6 @@ export const alerts: Feature<typeof alertCommands> = {
     'alert.mailed': [markMailed],
     'alerts.troubles': [recordTroubles],
     'alerts.serving': [recordServing],
+    'alerts.sources': [reviewSources],
   },
 }

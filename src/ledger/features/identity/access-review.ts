@@ -5,8 +5,7 @@ import { noteExpiryChange } from '../../core/claims/expiry-shift.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, refuse } from '../../core/decision.js'
-import { reconcile } from '../alerts/alerts.js'
-import { NOWHERE } from '../alerts/entities.js'
+import { reconcileNamed } from '../alerts/alerts.js'
 import { WEBHOOKS_OF_CLUSTER_MAX } from '../webhooks/commands.js'
 import { REVIEWED_USERS_MAX } from './commands.js'
 import { replaceUser } from './users.js'
@@ -21,7 +20,8 @@ export function reviewAccess(context: CommandContext, command: Command<'access.r
   const refused = checkTtl(providerTtlMs, context.timeMs)
   if (refused !== null) return refused
   for (const id of linkedUserIds) startProviderTime(context, id, context.timeMs + providerTtlMs)
-  alertOfWebhooks(context, stoppedWebhookIds)
+  const names = stoppedWebhookIds.map(id => `webhook-${id}`)
+  reconcileNamed(context, 'webhook-stopped', names)
   return done()
 }
 
@@ -30,21 +30,4 @@ function startProviderTime(context: CommandContext, id: number, tokensUntilMs: n
   if (user === null || user.identity === null || user.tokensUntilMs !== null) return
   noteExpiryChange(context, { kind: 'user', id }, { before: null, after: tokensUntilMs })
   replaceUser(context, 'user.updated', user, { ...user, tokensUntilMs, revision: context.revision })
-}
-
-/** One alert names them all, so that a person who leaves causes one mail. A further webhook raises it anew. */
-function alertOfWebhooks(context: CommandContext, ids: readonly number[]): void {
-  const openAlerts = () =>
-    context.rows
-      .openAlertsAbout({ networkId: NOWHERE })
-      .filter(({ kind }) => kind === 'webhook-stopped')
-  const names = ids.map(id => `webhook-${id}`)
-  const named = new Set(openAlerts().flatMap(({ subject }) => subject.split(', ')))
-  if (ids.length === 0 || names.some(name => !named.has(name))) reconcile(context, openAlerts(), [])
-  if (ids.length === 0) return
-  const place = { networkId: NOWHERE, vrfId: NOWHERE, allocationId: null }
-  const about = { subject: names.join(', '), figure: ids.length }
-  reconcile(context, openAlerts(), [
-    { kind: 'webhook-stopped', severity: 'high', ...place, ...about },
-  ])
 }

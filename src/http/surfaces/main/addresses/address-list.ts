@@ -20,7 +20,7 @@ import { cursorParameter } from '../../../lists/key-cursors.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { requireAddressIn } from '../networks/network-addresses.js'
 import { findNetwork } from './lookups.js'
-import { presentTaken, TakenAddress, takenStates } from './taken-address.js'
+import { presentTaken, presentTakenWithSource, TakenAddress, takenStates } from './taken-address.js'
 
 const LIMIT = 100
 const LIMIT_MAX = 1000
@@ -96,7 +96,9 @@ const listAddresses = defineRoute({
     const isOnPage = ({ first }: { readonly first: bigint }) => next === undefined || first < next
     const text = (address: bigint) => formatAddress(network.family, address)
     const body = writeList({
-      taken: found.filter(occupant => isOnPage(rangeOfOccupant(occupant))).map(presentTaken),
+      taken: found
+        .filter(occupant => isOnPage(rangeOfOccupant(occupant)))
+        .map(occupant => presentTakenWithSource(occupant, call.view.reads)),
       free: free
         .filter(isOnPage)
         .map(({ first, last }) => ({ first: text(first), last: text(last) })),

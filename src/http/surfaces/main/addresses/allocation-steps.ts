@@ -59,7 +59,7 @@ export function presentBulk(result: Result, reads: Reads): string {
     stepResult.type === 'allocation' ? [Allocation.toJson(stepResult.allocation, reads)] : [],
   )
   const reservations = results.flatMap(stepResult =>
-    stepResult.type === 'reservation' ? [Reservation.toJson(stepResult.reservation)] : [],
+    stepResult.type === 'reservation' ? [Reservation.toJson(stepResult.reservation, reads)] : [],
   )
   const reservationsField =
     reservations.length === 0 ? '' : `,"reservations":[${reservations.join(',')}]`

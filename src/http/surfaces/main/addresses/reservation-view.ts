@@ -11,6 +11,7 @@ import {
   reservationStatuses,
   type StepReference,
 } from '../../../../ledger/index.js'
+import type { Reads } from '../../../../service/index.js'
 import {
   description,
   enumSchemaOf,
@@ -28,10 +29,11 @@ import {
 } from '../../../commands/address-facts.js'
 import { expiryTimeSchema, parseFutureTime } from '../../../request/dates.js'
 import { formatId, requireId, requireIdOrStepRef } from '../../../request/ids.js'
+import { sourceFields } from '../sources/source-fields.js'
 
 const REASON_CHARACTERS_MAX = 1000
 
-export const Reservation = view<Row>('Reservation', {
+export const Reservation = view<Row, Reads>('Reservation', {
   id: [idSchema('reservation-12'), ({ id }) => formatId.other('reservation', id)],
   network_id: [
     Type.String({ nullable: true, description: 'null: no network contains it yet.' }),
@@ -78,6 +80,7 @@ export const Reservation = view<Row>('Reservation', {
   description: [Type.Optional(stringOrNull), ({ details }) => details?.description],
   tags: [Type.Optional(Type.Array(Type.String())), ({ details }) => details?.tags],
   custom_fields: [Type.Optional(customFieldsResponse), ({ details }) => details?.customFields],
+  ...sourceFields<Reads>(reads => reads),
 })
 
 /** What the allocation gets when the reserved address is allocated. */

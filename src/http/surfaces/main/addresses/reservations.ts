@@ -5,6 +5,7 @@ import type { Reservation as Row } from '../../../../ledger/index.js'
 import { expectResult } from '../../../../service/index.js'
 import { notModified } from '../../../answer/etag-answers.js'
 import { listOf } from '../../../answer/schema-parts.js'
+import type { Call } from '../../../call.js'
 import { submit } from '../../../commands/submit.js'
 import { answerByExpiry, expiryListParameters } from '../../../lists/expiry-lists.js'
 import { answerPage, pageParameters } from '../../../lists/lists.js'
@@ -29,17 +30,18 @@ const listReservations = defineRoute({
   answers: { 200: { description: 'Reservations.', schema: listOf(Reservation.schema) } },
   handle: (call, { query }) => {
     const { reads } = call.view
+    const render = (row: Row): string => Reservation.toJson(row, reads)
     if (query.sort !== undefined || query.expires_before !== undefined)
       return answerByExpiry(
         call,
         query,
         (untilMs, after, limit) => reads.expiringReservations(untilMs, after, limit),
-        Reservation.toJson,
+        render,
       )
     return answerPage(call, query, {
       page: page => reads.activeReservations(page),
       idOf: ({ id }) => id,
-      render: Reservation.toJson,
+      render,
     })
   },
 })
@@ -58,7 +60,7 @@ const createReservation = defineRoute({
   answers: { 201: { description: 'The reservation.', schema: Reservation.schema } },
   handle: async (call, { body }) => {
     const { result, headers } = await submit(call, placeCommand(body), body)
-    return reservationAnswer(expectResult(result, 'reservation').reservation, 201, headers)
+    return reservationAnswer(call, expectResult(result, 'reservation').reservation, 201, headers)
   },
 })
 
@@ -78,7 +80,7 @@ const readReservation = defineRoute({
     const text = call.param('id')
     const row = reads.reservation(requireId('Reservation', text)) ?? notFound('Reservation', text)
     if (isNotModified(call, row.revision)) return notModified(row.revision)
-    return reservationAnswer(row, 200, [])
+    return reservationAnswer(call, row, 200, [])
   },
 })
 
@@ -99,13 +101,13 @@ const updateReservation = defineRoute({
     const target = { id: call.param('id'), ifRevision: ifMatchRevision(call) }
     const command = reservationUpdateCommand(target, body, { nowMs: call.app.nowMs(), prefix: '' })
     const { result, headers } = await submit(call, command, body)
-    return reservationAnswer(expectResult(result, 'reservation').reservation, 200, headers)
+    return reservationAnswer(call, expectResult(result, 'reservation').reservation, 200, headers)
   },
 })
 
-function reservationAnswer(row: Row, status: number, headers: string[]): Answer {
+function reservationAnswer(call: Call, row: Row, status: number, headers: string[]): Answer {
   headers.push('ETag', `"${row.revision}"`)
-  return { status, body: Reservation.toJson(row), headers }
+  return { status, body: Reservation.toJson(row, call.view.reads), headers }
 }
 
 const cancelReservation = defineRoute({

@@ -11,7 +11,12 @@ import {
   isKept,
   type Network,
 } from '../../../../ledger/index.js'
-import { isConflict, type Occupant, rangeOfOccupant } from '../../../../service/index.js'
+import {
+  isConflict,
+  type Occupant,
+  type Reads,
+  rangeOfOccupant,
+} from '../../../../service/index.js'
 import {
   idSchema,
   noExtraFields,
@@ -20,6 +25,7 @@ import {
 } from '../../../answer/schema-parts.js'
 import { timestampOrNull as timeOrNull } from '../../../answer/timestamps.js'
 import { formatId } from '../../../request/ids.js'
+import { missingSinceOf, sourceNameOf, sourceSchemas } from '../sources/source-fields.js'
 
 export const takenStates = ['used', 'block', 'conflict', 'reserved', 'held', 'gateway'] as const
 
@@ -50,9 +56,20 @@ export const TakenAddress = Type.Object(
       Type.Boolean({ description: 'Present if an import keeps it: whoever names it gets it.' }),
     ),
     ends_at: nullableTimestampSchema,
+    ...sourceSchemas,
   },
   { title: 'TakenAddress', ...noExtraFields },
 )
+
+/** Adds the source of an allocation or reservation to `presentTaken`. */
+export function presentTakenWithSource(occupant: Occupant, reads: Reads) {
+  const taken = presentTaken(occupant)
+  if (occupant.kind === 'gateway') return taken
+  const entry = occupant.kind === 'reservation' ? occupant.reservation : occupant.allocation
+  const source = sourceNameOf(entry, reads)
+  if (source === undefined) return taken
+  return { ...taken, source, missing_since: missingSinceOf(entry, reads) }
+}
 
 export function presentTaken(occupant: Occupant) {
   const range = rangeOfOccupant(occupant)

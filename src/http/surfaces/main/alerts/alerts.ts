@@ -28,7 +28,8 @@ const AlertView = view<Alert, Call>('VrfAlert', {
   message: [Type.String(), alert => alertMessage(alert, 'en')],
   vrf: [
     Type.String({
-      description: 'Its id, if the VRF was deleted. Empty for `webhook-stopped` and `cluster`.',
+      description:
+        'Its id, if the VRF was deleted. Empty for `webhook-stopped`, `source-stopped` and `cluster`.',
     }),
     ({ vrfId }, { view }) =>
       vrfId === NOWHERE ? '' : (view.reads.vrf(vrfId)?.name ?? formatId.vrf(vrfId)),
@@ -36,12 +37,12 @@ const AlertView = view<Alert, Call>('VrfAlert', {
   subject: [
     Type.String({
       description:
-        "The network's CIDR, the allocation's addresses, the webhooks' ids, `node 2` or `cluster`.",
+        "The network's CIDR, the allocation's addresses, the webhooks' ids, the sources' names, `node 2` or `cluster`.",
     }),
     ({ subject }) => subject,
   ],
   network_id: [
-    Type.String({ description: 'Empty for `webhook-stopped` and `cluster`.' }),
+    Type.String({ description: 'Empty for `webhook-stopped`, `source-stopped` and `cluster`.' }),
     ({ networkId }) => (networkId === NOWHERE ? '' : formatId.network(networkId)),
   ],
   allocation_id: [

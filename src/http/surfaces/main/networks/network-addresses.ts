@@ -14,7 +14,7 @@ import { noExtraFields } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
 import { notFound, requireId } from '../../../request/ids.js'
 import { defineRoute } from '../../../route.js'
-import { presentTaken, TakenAddress } from '../addresses/taken-address.js'
+import { presentTakenWithSource, TakenAddress } from '../addresses/taken-address.js'
 import { presentRangeSpan, RangeSpan } from './network-strip.js'
 
 /** The size of an IPv4 /20. */
@@ -79,7 +79,9 @@ export const networkAddresses = defineRoute({
     const requestedLast = first + BigInt(query.count ?? 256) - 1n
     const last = requestedLast < lastAddress(network) ? requestedLast : lastAddress(network)
     const count = Number(last - first + 1n)
-    const taken = reads.occupants(network.id, first, last, count).map(presentTaken)
+    const taken = reads
+      .occupants(network.id, first, last, count)
+      .map(occupant => presentTakenWithSource(occupant, reads))
     const ranges = reads.plan.rangesOf(network.id, { first, last }).map(presentRangeSpan)
     const from = formatAddress(network.family, first)
     const next = nextTaken(reads, network, last + 1n)

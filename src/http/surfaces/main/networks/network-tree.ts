@@ -18,6 +18,7 @@ import { formatId } from '../../../request/ids.js'
 import { type Answer, defineRoute } from '../../../route.js'
 import { vrfsNamed } from '../addresses/lookups.js'
 import * as schemas from '../schemas.js'
+import { sourceFields } from '../sources/source-fields.js'
 import {
   fullness,
   fullnessOf,
@@ -143,6 +144,7 @@ const NetworkInTree = view<Network, TreeContext>('NetworkInTree', {
     Type.Optional(LabelNames),
     (network, { reads, children }) => children && labelNamesOf(network, reads),
   ],
+  ...sourceFields<TreeContext>(({ reads }) => reads),
 })
 
 const TreeQuery = Type.Object({

@@ -107,7 +107,7 @@ async function exactMatches(call: Call, address: Address): Promise<Map<number, R
   await visitInSlices(call.access, reads.vrfs(), vrf => {
     const use = reads.plan.useOf(vrf.id, address)
     if (use.network === null && use.occupant === null) return
-    const occupant = use.occupant === null ? { taken: null } : occupantFields(use.occupant)
+    const occupant = use.occupant === null ? { taken: null } : occupantFields(use.occupant, reads)
     const ip = formatAddress(address.family, address.value)
     found.set(vrf.id, () =>
       writeResult({
@@ -154,7 +154,7 @@ function findOccupants(
 function presentOccupant(reads: Reads, occupant: Occupant): string {
   const { networkId, vrfId } = placeOf(occupant)
   const network = networkId === null ? null : reads.network(networkId)
-  const own = occupantFields(occupant)
+  const own = occupantFields(occupant, reads)
   const fields = networkFields(network, reads.vrf(vrfId))
   const site = siteField(reads, network, tagsOf(occupant))
   return writeResult({ kind: 'address', ...fields, ...site, ip: own.taken.ip, ...own })

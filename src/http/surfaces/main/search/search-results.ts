@@ -10,7 +10,7 @@ import { entryNamed } from '../../../commands/catalogue-entries.js'
 import { formatId } from '../../../request/ids.js'
 import { Range } from '../addresses/range-view.js'
 import { Reservation } from '../addresses/reservation-view.js'
-import { presentTaken, TakenAddress } from '../addresses/taken-address.js'
+import { presentTakenWithSource, TakenAddress } from '../addresses/taken-address.js'
 import { DnsRecord } from '../dns/zone-views.js'
 import { HostPeriod } from '../history/host-history.js'
 import { siteOf } from '../sites/sites.js'
@@ -88,10 +88,10 @@ export const writeResult = jsonWriter(SearchResult)
 /** Gives a result as JSON. It is called only for those on the page. */
 export type Result = () => string
 
-export function occupantFields(occupant: Occupant) {
-  const taken = presentTaken(occupant)
+export function occupantFields(occupant: Occupant, reads: Reads) {
+  const taken = presentTakenWithSource(occupant, reads)
   if (occupant.kind !== 'reservation') return { taken }
-  return { taken, reservation: Reservation.toObject(occupant.reservation) }
+  return { taken, reservation: Reservation.toObject(occupant.reservation, reads) }
 }
 
 /** @param tags the result's own, whose site takes precedence over the network's */

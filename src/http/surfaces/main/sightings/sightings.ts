@@ -246,7 +246,7 @@ async function act(call: Call, action: SightingAction, body: { hostname?: string
   const last = expectResult(result, 'transaction').results.at(-1) ?? result
   const json =
     last.type === 'reservation'
-      ? Reservation.toJson(last.reservation)
+      ? Reservation.toJson(last.reservation, call.view.reads)
       : Allocation.toJson(expectAllocation(last), call.view.reads)
   return { status: 200, body: json, headers }
 }

@@ -121,7 +121,7 @@ export function presentResult(call: Call, result: Result): string {
     case 'holders':
       return '{}'
     case 'reservation':
-      return Reservation.toJson(result.reservation)
+      return Reservation.toJson(result.reservation, call.view.reads)
     case 'zone':
       return Zone.toJson(result.zone, call)
     case 'record':
