@@ -8,6 +8,8 @@ export const exitCodes = {
   unreachable: 3,
   /** An accepted operation did not complete: a membership change timed out, or an import stopped partway. */
   unfinished: 4,
+  /** `import --check` found that the address plan differs from the listing. */
+  differs: 5,
   interrupted: 130,
 } as const
 

@@ -54,6 +54,7 @@ const MODES: { readonly [command: string]: readonly Mode[] } = {
     flagMode('undo', allExcept('undo', 'dry-run', 'yes', 'columns')),
     flagMode('free', allExcept('free', 'dry-run', 'yes', 'columns')),
     flagMode('apply', allExcept('apply', 'yes', 'columns')),
+    flagMode('check', only('yes')),
     flagMode('from-netbox', only('root')),
   ],
   list: [{ ...networkId, isActive: list => networkId.isActive(list) && !isGiven(list, 'ip') }],

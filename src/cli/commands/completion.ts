@@ -60,6 +60,7 @@ const optionNames: { readonly [option: string]: NameKind } = {
   '--range': 'ranges',
   '--vlan': 'vlans',
   '--profile': 'profiles',
+  '--source': 'sources',
   '--team': 'teams',
   '--user': 'users',
   '--for': 'users',

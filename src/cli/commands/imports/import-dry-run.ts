@@ -11,16 +11,18 @@ import {
 } from '../../output/output.js'
 import { withRangesJoined } from '../addresses/reservation-ranges.js'
 import { stayingReservationsNote } from './import-kept.js'
-import { columns, ROWS_PATH, type Row, SHOWN_ROWS_MAX } from './import-rows.js'
+import { columns, ROWS_PATH, type Row, SHOWN_ROWS_MAX, sourceColumns } from './import-rows.js'
 import type { Import } from './import-run.js'
 import { UPLOAD_TIMEOUT_MS } from './import-upload.js'
 import { plainSentence } from './import-wording.js'
 
 const UNDOABLE_STATES: readonly string[] = ['applied', 'stopped', 'undoing', 'undone']
 
-const undoColumns: readonly Column<Row>[] = [
+const undoColumnsOf = ({ source }: Import): readonly Column<Row>[] => [
   { title: 'UNDO', value: row => (row.result === 'add' ? 'remove' : 'restore') },
-  ...columns.filter(({ title }) => title !== 'RESULT' && title !== 'REASON'),
+  ...(source ? sourceColumns : columns).filter(
+    ({ title }) => title !== 'RESULT' && title !== 'REASON',
+  ),
 ]
 
 const keptColumns: readonly Column<Api.Reservation>[] = [
@@ -35,7 +37,7 @@ export async function previewUndo(client: Client, output: Output, id: string): P
   const { kind, state, summary, made } = stored
   if (!UNDOABLE_STATES.includes(state))
     throw new CommandError(`import ${id} cannot be undone while it is ${state}`, exitCodes.refused)
-  const affected = made === 0 ? [] : await readAffectedRows(client, output, id)
+  const affected = made === 0 ? [] : await readAffectedRows(client, output, stored)
   const staying = made === 0 ? [] : await readStayingRows(client, id)
   const stayingKeys = new Set(staying?.map(keyOf))
   const rows = affected.filter(row => !stayingKeys.has(keyOf(row)))
@@ -43,7 +45,7 @@ export async function previewUndo(client: Client, output: Output, id: string): P
     answer: { dry_run: true, kind, state, summary, rows, staying },
     rows,
     rowsField: 'rows',
-    columns: output.choice === null ? undoColumns : columns,
+    columns: output.choice === null ? undoColumnsOf(stored) : columns,
     emptyText: staying?.length ? 'Rows that would stay:' : `Import ${id} has no rows left to undo.`,
   })
   if (!isHumanReadable(output)) return
@@ -51,13 +53,18 @@ export async function previewUndo(client: Client, output: Output, id: string): P
   output.write([...notes, 'Nothing was changed.\n'].join('\n'))
 }
 
-async function readAffectedRows(client: Client, output: Output, id: string): Promise<Row[]> {
+async function readAffectedRows(
+  client: Client,
+  output: Output,
+  { id, summary }: Import,
+): Promise<Row[]> {
   const read = (result: Row['result']): Promise<readonly Row[]> => {
     if (!isHumanReadable(output)) return client.fetchAllPages(ROWS_PATH, { result }, { id })
     const query = { result, limit: SHOWN_ROWS_MAX }
     return client.call({ method: 'GET', path: ROWS_PATH, params: { id }, query })
   }
-  return [...(await read('add')), ...(await read('change'))]
+  const removed = summary.remove ? await read('remove') : []
+  return [...(await read('add')), ...(await read('change')), ...removed]
 }
 
 /** @returns null if the server cannot tell, because it is of an earlier release, busy, or short of disk space */
@@ -81,13 +88,13 @@ function stayingLine({ type, value, reason, reason_parts: parts }: Row): string 
 }
 
 function undoNotes(stored: Import, shownCount: number, staying: readonly Row[] | null): string[] {
-  const { add, change } = stored.summary
-  const undoneCount = add + change - (staying?.length ?? 0)
+  const { add, change, remove = 0, missing = 0 } = stored.summary
+  const undoneCount = add + change + remove - (staying?.length ?? 0)
   const hiddenCount = undoneCount - shownCount
   const notes = hiddenCount > 0 ? [`… and ${hiddenCount} more rows; -o csv shows all.`] : []
   if (staying === null)
     notes.push(
-      `This would undo up to ${counted(add, 'addition')} and ${counted(change, 'change')}.`,
+      `This would undo up to ${counted(add, 'addition')} and ${counted(change + remove, 'change')}.`,
       'Anything changed or used since the import would stay; the server could not check for that.',
     )
   else {
@@ -97,6 +104,7 @@ function undoNotes(stored: Import, shownCount: number, staying: readonly Row[] |
       `This would undo ${counted(undoneCount, 'row')}, and leave ${staying.length} in place.`,
     )
   }
+  if (missing > 0) notes.push('Entries that this run marked as missing would lose that mark.')
   if (stored.kept_addresses > 0) notes.push(reservationsNote(stored.id, staying))
   if (stored.state !== 'applied')
     notes.push(`The import is ${stored.state}, so some of these rows may not be in effect.`)

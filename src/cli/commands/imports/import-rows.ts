@@ -3,9 +3,11 @@ import type { Answer, Client } from '../../../client/index.js'
 import { escapeControls } from '../../../lib/index.js'
 import type { ProcessIo } from '../../context.js'
 import { type Column, isHumanReadable, type Output, showList } from '../../output/output.js'
+import type { Paint } from '../../output/terminal.js'
 import { leftBehindText } from '../dhcp/left-behind.js'
 import { keptText, readKept } from './import-kept.js'
 import type { Import } from './import-run.js'
+import type { Run } from './import-source.js'
 import { UPLOAD_TIMEOUT_MS } from './import-upload.js'
 import { plainSentence } from './import-wording.js'
 
@@ -15,19 +17,33 @@ export const SHOWN_ROWS_MAX = 200
 
 export type Row = Answer<'GET', typeof ROWS_PATH>[number]
 
+const COLOURS: Readonly<Record<Row['result'], keyof Paint | null>> = {
+  add: 'good',
+  change: 'good',
+  same: 'faint',
+  'left-out': 'faint',
+  refused: 'bad',
+  missing: null,
+  remove: 'bad',
+}
+
 export const columns: readonly Column<Row>[] = [
   { title: 'ROW', value: row => row.row },
   { title: 'SHEET', value: row => row.sheet, wide: true, text: true },
   {
     title: 'RESULT',
     value: row => row.result,
-    colour: ({ result }) =>
-      result === 'refused' ? 'bad' : result === 'add' || result === 'change' ? 'good' : 'faint',
+    colour: ({ result }) => COLOURS[result],
   },
   { title: 'TYPE', value: row => row.type },
   { title: 'VALUE', value: row => row.value },
   { title: 'REASON', value: row => row.reason, text: true },
 ]
+
+/** A missing or removed entry has no row in the listing. */
+export const sourceColumns: readonly Column<Row>[] = columns.map(column =>
+  column.title === 'ROW' ? { ...column, value: row => row.row || null, wide: true } : column,
+)
 
 /** In a DHCP server's configuration or a zone file, a row's sheet is the included file. A copy has no lines. */
 function columnsFor(
@@ -47,8 +63,15 @@ export async function readLeftBehind(client: Client, { id, left_behind: count }:
   return count > 0 ? client.fetchAllPages('/api/v1/imports/{id}/left-behind', {}, { id }) : []
 }
 
-export async function showRows(client: Client, io: ProcessIo, output: Output, shown: Import) {
-  const { id, kind, summary, notes, unread_lines } = shown
+/** @param run the response that the import came with, if it was just uploaded for a source */
+export async function showRows(
+  client: Client,
+  io: ProcessIo,
+  output: Output,
+  shown: Import,
+  run: Run | null = null,
+) {
+  const { id, kind, summary, notes, unread_lines, source } = shown
   const isHuman = isHumanReadable(output)
   const rows = isHuman
     ? await previewRows(client, id, summary)
@@ -62,27 +85,79 @@ export async function showRows(client: Client, io: ProcessIo, output: Output, sh
   const kept_addresses = await readKept(client, shown, isHuman)
   if (isHuman) output.write(keptText(shown, kept_addresses))
   const left_behind = await readLeftBehind(client, shown)
+  const ofSource = source ? { source, differs: run?.differs, import_id: id } : {}
+  const usualColumns = source ? sourceColumns : columnsFor(kind, { hasSheets, isHuman })
   await showList(output, {
-    answer: { kind, summary, notes, unread_lines, rows, left_behind, kept_addresses },
+    answer: { kind, summary, notes, unread_lines, rows, left_behind, kept_addresses, ...ofSource },
     rows: isHuman ? rows.map(withPlainReason) : rows,
     rowsField: 'rows',
-    columns: output.choice === null ? columnsFor(kind, { hasSheets, isHuman }) : columns,
+    columns: output.choice === null ? usualColumns : columns,
     emptyText: 'Nothing in the file is new.',
   })
   if (output.format === 'csv')
     io.stderr(keptText(shown, kept_addresses) + leftBehindText(left_behind))
   if (!isHuman) return
-  const hiddenCount = RESULTS_BY_PRIORITY.reduce(
-    (sum, result) => sum + summary[result],
-    -rows.length,
-  )
+  const hiddenCount = notableCount(summary) - rows.length
   if (hiddenCount > 0) output.write(`… and ${hiddenCount} more rows; -o csv shows all.\n`)
-  for (const [index, note] of notes.entries())
-    output.write(`${escapeControls(plainSentence(note, shown.note_parts?.[index]))}\n`)
+  output.write(notesText(shown))
   showUnread(output, shown)
   if (left_behind.length > 0) output.write(`\n${leftBehindText(left_behind)}`)
-  const counts = Object.entries(summary).filter(([, count]) => count !== 0)
-  output.write(`${kind}: ${counts.map(([name, count]) => `${count} ${name}`).join(', ')}\n`)
+  output.write(source ? summaryLine(source, inSourceOrder(summary)) : summaryLine(kind, summary))
+}
+
+/** A run that changes nothing stores no import, so its response has the rows. */
+export async function showRunWithoutImport(io: ProcessIo, output: Output, run: Run) {
+  const { source, differs, summary, notes, unread_lines } = run
+  const isHuman = isHumanReadable(output)
+  const rows = isHuman ? mostNotable(run.rows).map(withPlainReason) : run.rows
+  await showList(output, {
+    answer: { summary, notes, unread_lines, rows, source, differs, import_id: null },
+    rows,
+    rowsField: 'rows',
+    columns: output.choice === null ? sourceColumns : columns,
+    emptyText: 'Nothing has changed.',
+  })
+  const hiddenCount = notableCount(summary) - rows.length
+  const hiddenText = hiddenCount > 0 ? `… and ${hiddenCount} more rows.\n` : ''
+  if (!isHuman) return io.stderr(hiddenText)
+  output.write(hiddenText + notesText(run))
+  showUnread(output, run)
+  output.write(summaryLine(source, inSourceOrder(summary)))
+}
+
+function mostNotable(rows: readonly Row[]): readonly Row[] {
+  if (rows.length <= SHOWN_ROWS_MAX) return rows
+  const sorted = RESULTS_BY_PRIORITY.flatMap(result => rows.filter(row => row.result === result))
+  return sorted.slice(0, SHOWN_ROWS_MAX)
+}
+
+/** The number of rows whose result is not `same`. */
+function notableCount(summary: Import['summary']): number {
+  return RESULTS_BY_PRIORITY.reduce((sum, result) => sum + (summary[result] ?? 0), 0)
+}
+
+function notesText({ notes, note_parts: parts }: Pick<Import, 'notes' | 'note_parts'>): string {
+  return notes
+    .map((note, index) => `${escapeControls(plainSentence(note, parts?.[index]))}\n`)
+    .join('')
+}
+
+/** Puts what a run does before what it leaves alone. */
+function inSourceOrder({
+  add,
+  change,
+  missing,
+  remove,
+  refused,
+  same,
+  ...others
+}: Import['summary']) {
+  return { add, change, missing, remove, refused, ...others, same }
+}
+
+function summaryLine(title: string, summary: object): string {
+  const counts = Object.entries(summary).filter(([, count]) => count > 0)
+  return `${title}: ${counts.map(([name, count]) => `${count} ${name}`).join(', ')}\n`
 }
 
 function withPlainReason(row: Row): Row {
@@ -92,7 +167,7 @@ function withPlainReason(row: Row): Row {
 /** A server of an earlier release sends no `unread_lines`. */
 function showUnread(
   output: Output,
-  { summary: { unread = 0 }, unread_lines: lines }: Import,
+  { summary: { unread = 0 }, unread_lines: lines }: Pick<Import, 'summary' | 'unread_lines'>,
 ): void {
   if (unread === 0) return
   output.write('Not imported, though these lines or cells may hold addresses:\n')
@@ -103,21 +178,25 @@ function showUnread(
   if (unread > lines.length) output.write(`  … and ${unread - lines.length} more.\n`)
 }
 
-const RESULTS_BY_PRIORITY = ['refused', 'change', 'add', 'left-out'] as const
+const RESULTS_BY_PRIORITY: readonly Row['result'][] = [
+  'refused',
+  'remove',
+  'missing',
+  'change',
+  'add',
+  'left-out',
+]
 
 /** Keeps file order for a short file. For a long one, refused rows come first. */
 async function previewRows(client: Client, id: string, summary: Import['summary']): Promise<Row[]> {
   const request = { method: 'GET', path: ROWS_PATH, params: { id } } as const
-  if (
-    RESULTS_BY_PRIORITY.reduce((sum, result) => sum + summary[result], summary.same) <=
-    SHOWN_ROWS_MAX
-  ) {
+  if (notableCount(summary) + summary.same <= SHOWN_ROWS_MAX) {
     const all = await client.call(request)
     return all.filter(({ result }) => result !== 'same')
   }
   const rows: Row[] = []
   for (const result of RESULTS_BY_PRIORITY) {
-    const limit = Math.min(summary[result], SHOWN_ROWS_MAX - rows.length)
+    const limit = Math.min(summary[result] ?? 0, SHOWN_ROWS_MAX - rows.length)
     if (limit > 0) rows.push(...(await client.call({ ...request, query: { result, limit } })))
   }
   return rows

@@ -62,9 +62,14 @@ export function throwIfIncomplete({ id, kind, state, summary, done, steps }: Imp
       `import ${id} stopped after ${done} of ${steps} changes, because its user no longer has permission or it met a bug in the server (see ipam cluster status); import the file again`,
       exitCodes.unfinished,
     )
-  if (summary.refused > 0)
+  throwIfRefused(summary)
+}
+
+/** @throws CommandError if any row was refused */
+export function throwIfRefused({ refused }: Import['summary']): void {
+  if (refused > 0)
     throw new CommandError(
-      `${summary.refused} ${summary.refused === 1 ? 'row was' : 'rows were'} refused`,
+      `${refused} ${refused === 1 ? 'row was' : 'rows were'} refused`,
       exitCodes.refused,
     )
 }

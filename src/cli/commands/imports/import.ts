@@ -9,31 +9,64 @@ import { readNetBox } from '../../netbox.js'
 import { chooseColumns } from '../../output/columns.js'
 import { formatCell, isHumanReadable, type Output } from '../../output/output.js'
 import { leftBehindText } from '../dhcp/left-behind.js'
+import { differenceError, previewDiffers } from './import-check.js'
 import { previewFree, previewUndo } from './import-dry-run.js'
 import { freeKept, stayingReservationsNote } from './import-kept.js'
-import { columns, ROWS_PATH, readLeftBehind, SHOWN_ROWS_MAX, showRows } from './import-rows.js'
-import { runToCompletion, showStatus, throwIfIncomplete } from './import-run.js'
+import {
+  columns,
+  ROWS_PATH,
+  readLeftBehind,
+  SHOWN_ROWS_MAX,
+  showRows,
+  showRunWithoutImport,
+} from './import-rows.js'
+import {
+  type Import,
+  runToCompletion,
+  showStatus,
+  throwIfIncomplete,
+  throwIfRefused,
+} from './import-run.js'
+import {
+  type Run,
+  requireSourceForItsOptions,
+  type SourceOptions,
+  startRun,
+  withSourceOptions,
+} from './import-source.js'
 import { readSource, type UploadOptions, unlistedFilesText, upload } from './import-upload.js'
 import { plainSentence } from './import-wording.js'
+import { entriesText } from './source-support.js'
 
-type Options = UploadOptions & {
-  readonly dryRun?: boolean
-  readonly yes?: boolean
-  readonly undo?: string
-  readonly apply?: string
-  readonly free?: string
-  readonly fromNetbox?: string
-  readonly token?: string
-}
+type Options = UploadOptions &
+  SourceOptions & {
+    readonly check?: boolean
+    readonly dryRun?: boolean
+    readonly yes?: boolean
+    readonly undo?: string
+    readonly apply?: string
+    readonly free?: string
+    readonly fromNetbox?: string
+    readonly token?: string
+  }
 
 export function importCommand(io: ProcessIo): Command {
   const command = withColumnsOption(new Command('import'))
-    .argument('[file]', 'CSV, XLSX, XLS, or a file written by another program')
+    .argument(
+      '[file...]',
+      'CSV, XLSX, XLS, or a file written by another program; several files form one listing',
+    )
     .option(
       '--from-netbox <url>',
       'read a running NetBox instead of a file; --token is then the NetBox token, and the ipam token comes from ipam login or IPAM_API_TOKEN',
     )
     .option('--dry-run', 'show what would happen, and change nothing')
+    .addOption(
+      new Option(
+        '--check',
+        'like --dry-run, but exit with 5 if the address plan differs from the file',
+      ).conflicts(['undo', 'free', 'apply']),
+    )
     .option('-y, --yes', 'import without prompting for confirmation')
     .option('--vrf <name>', 'VRF for rows that do not name one (default: default)')
     .addOption(
@@ -88,7 +121,7 @@ export function importCommand(io: ProcessIo): Command {
         'apply the previewed import or copy with this id, or finish one that stopped',
       ).conflicts(['undo', 'free', 'dryRun']),
     )
-  return command.action(async (file: string | undefined, options: Options) => {
+  return withSourceOptions(command).action(async (files: readonly string[], options: Options) => {
     const { fromNetbox: url, token = null } = options
     // With --from-netbox, --token is NetBox's token and must not be sent to the ipam server.
     if (url !== undefined) command.setOptionValue('token', undefined)
@@ -97,44 +130,74 @@ export function importCommand(io: ProcessIo): Command {
     if (output.choice !== null)
       chooseColumns(output.choice, [{} as never], isHumanReadable(output) ? columns : [])
     const { undo, apply, free } = options
-    const isPreview = options.dryRun === true
-    if (file !== undefined && (undo ?? apply ?? free) !== undefined)
+    const isPreview = options.dryRun === true || options.check === true
+    if (files.length > 0 && (undo ?? apply ?? free) !== undefined)
       io.stderr('warning: the file is ignored with --undo, --apply and --free\n')
     if (undo !== undefined)
       return isPreview ? previewUndo(client, output, undo) : undoImport(client, io, output, undo)
     if (apply !== undefined) return applyImport(client, io, output, apply)
     if (free !== undefined)
       return isPreview ? previewFree(client, output, free) : freeKept(client, output, free)
-    if ((file === undefined) === (url === undefined))
+    if ((files.length === 0) === (url === undefined))
       throw new UsageError('name a file, or --from-netbox, or an import with --undo')
-    const source =
+    requireSourceForItsOptions(options)
+    const listing =
       url === undefined
-        ? await readSource([file ?? ''], options, io)
+        ? await readSource(files, options, io)
         : await readNetBox({ url, token, ca: await caForOthers(connection) }, text =>
             showStatus(io, text),
           )
-    const planned = await upload(client, source, options, io)
-    io.stderr(unlistedFilesText(source, output.format === 'csv' ? [] : planned.note_parts))
-    const showsPlan = options.yes !== true || isPreview || planned.steps === 0
-    if (showsPlan) await showRows(client, io, output, planned)
-    // A corrected file may change nothing but the list that the take-over shows.
-    if (!isPreview && planned.steps === 0 && planned.configures_dhcp)
-      await runToCompletion(client, io, planned.id, 'apply')
-    const hasWork = !isPreview && planned.steps > 0
-    if (hasWork && (options.yes === true || (await confirm(io, planned.steps)))) {
-      const applied = await runToCompletion(client, io, planned.id, 'apply')
-      const hasNewRefusals = applied.summary.refused > planned.summary.refused
-      if (!showsPlan || (hasNewRefusals && isHumanReadable(output)))
-        await showRows(client, io, output, applied)
-      else if (applied.left_behind > planned.left_behind)
-        io.stderr(
-          leftBehindText((await readLeftBehind(client, applied)).slice(planned.left_behind)),
-        )
-      if (isHumanReadable(output))
-        output.write(`Imported; to undo: ipam import --undo ${applied.id}\n`)
-      throwIfIncomplete(applied)
-    } else throwIfIncomplete(planned)
+    const { source: name } = options
+    const run =
+      name === undefined
+        ? null
+        : await startRun({ client, io }, listing, options, { name, isPreview })
+    const planned = run === null ? await upload(client, listing, options, io) : run.import
+    const noteParts = (planned ?? run)?.note_parts
+    io.stderr(unlistedFilesText(listing, output.format === 'csv' ? [] : noteParts))
+    if (planned !== null)
+      await showAndApply({ client, io, output }, planned, { run, isPreview, yes: options.yes })
+    else if (run !== null) {
+      await showRunWithoutImport(io, output, run)
+      throwIfRefused(run.summary)
+    }
+    if (options.check !== true) return
+    if (run?.differs ?? (planned !== null && (await previewDiffers(client, planned))))
+      throw differenceError()
   })
+}
+
+type Terms = {
+  /** null if the import has no source. */
+  readonly run: Run | null
+  readonly isPreview: boolean
+  readonly yes: boolean | undefined
+}
+
+async function showAndApply(
+  {
+    client,
+    io,
+    output,
+  }: { readonly client: Client; readonly io: ProcessIo; readonly output: Output },
+  planned: Import,
+  { run, isPreview, yes = false }: Terms,
+): Promise<void> {
+  const showsPlan = !yes || isPreview || planned.steps === 0
+  if (showsPlan) await showRows(client, io, output, planned, run)
+  // A corrected file may change nothing but the list that the take-over shows.
+  if (!isPreview && planned.steps === 0 && planned.configures_dhcp)
+    await runToCompletion(client, io, planned.id, 'apply')
+  const hasWork = !isPreview && planned.steps > 0
+  if (!hasWork || !(yes || (await confirm(io, planned)))) return throwIfIncomplete(planned)
+  const applied = await runToCompletion(client, io, planned.id, 'apply')
+  const hasNewRefusals = applied.summary.refused > planned.summary.refused
+  if (!showsPlan || (hasNewRefusals && isHumanReadable(output)))
+    await showRows(client, io, output, applied, run)
+  else if (applied.left_behind > planned.left_behind)
+    io.stderr(leftBehindText((await readLeftBehind(client, applied)).slice(planned.left_behind)))
+  if (isHumanReadable(output)) output.write(`Imported; to undo: ipam import --undo ${applied.id}\n`)
+  throwIfIncomplete(applied)
 }
 
 async function applyImport(
@@ -190,11 +253,12 @@ async function stayingText(client: Client, id: string): Promise<string> {
     .join('')
 }
 
-async function confirm(io: ProcessIo, steps: number): Promise<boolean> {
+async function confirm(io: ProcessIo, { steps, summary }: Import): Promise<boolean> {
   if (!process.stdin.isTTY)
     throw new UsageError(
       'nothing was written: --yes imports without asking, --dry-run only previews',
     )
-  const answer = await promptLine(io, `Make ${steps} changes? yes or no`, 'no')
+  const removal = summary.remove ? `, including the removal of ${entriesText(summary.remove)}` : ''
+  const answer = await promptLine(io, `Make ${steps} changes${removal}? yes or no`, 'no')
   return /^y(es)?$/i.test(answer)
 }

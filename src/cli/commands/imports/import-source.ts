@@ -1,0 +1,76 @@
+// The options of `ipam import --source`, and the request that starts a source's run.
+import type { Command } from 'commander'
+import type { Answer, Client } from '../../../client/index.js'
+import type { ProcessIo } from '../../context.js'
+import { UsageError } from '../../errors.js'
+import { seconds } from '../../parse.js'
+import { type UploadOptions, uploadWith } from './import-upload.js'
+import { explainUnfinishedUpgrade, sourceName } from './source-support.js'
+
+const RUNS_PATH = '/api/v1/sources/{name}/runs'
+
+export type Run = Answer<'POST', typeof RUNS_PATH>
+
+export type SourceOptions = {
+  readonly source?: string
+  readonly pruneAfter?: number
+  readonly expectEvery?: number
+  readonly adopt?: boolean
+  readonly force?: boolean
+}
+
+export function withSourceOptions(command: Command): Command {
+  return command
+    .option(
+      '--source <name>',
+      'import as this source, which owns and updates what it creates, and marks what is no longer listed as missing',
+      sourceName,
+    )
+    .option(
+      '--prune-after <time>',
+      'with --source, remove entries that have been missing for this long, such as 7d; 0s removes them at once',
+      seconds,
+    )
+    .option(
+      '--expect-every <time>',
+      'with --source, raise an alert if the source stops running at this interval, such as 1h; 0s turns that off',
+      seconds,
+    )
+    .option('--adopt', 'with --source, also own matching entries that have no source or holder')
+    .option(
+      '--force',
+      "with --source, accept a listing that lacks many or all of the source's entries",
+    )
+}
+
+/** @throws UsageError */
+export function requireSourceForItsOptions(options: SourceOptions): void {
+  if (options.source !== undefined) return
+  const { pruneAfter, expectEvery, adopt, force } = options
+  const flags = { 'prune-after': pruneAfter, 'expect-every': expectEvery, adopt, force }
+  for (const [flag, value] of Object.entries(flags))
+    if (value !== undefined) throw new UsageError(`--${flag} needs --source NAME`)
+}
+
+/** Uploads the listing. The server stores a preview if there are changes, and otherwise records the run. */
+export function startRun(
+  { client, io }: { readonly client: Client; readonly io: ProcessIo },
+  listing: Parameters<typeof uploadWith>[1],
+  options: UploadOptions & SourceOptions,
+  { name, isPreview }: { readonly name: string; readonly isPreview: boolean },
+): Promise<Run> {
+  const choices = {
+    prune_after_seconds: options.pruneAfter,
+    expected_interval_seconds: options.expectEvery,
+    adopt: options.adopt,
+    force: options.force,
+    preview: isPreview,
+  }
+  return uploadWith(
+    form => client.call({ method: 'POST', path: RUNS_PATH, params: { name }, ...form }),
+    listing,
+    options,
+    io,
+    choices,
+  ).catch(explainUnfinishedUpgrade)
+}

@@ -1,0 +1,149 @@
+// `ipam import --source`, `--check` and `ipam source`, against a real HTTP server.
+import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { join } from 'node:path'
+import type { Test } from 'tap'
+import { SOURCE_VERSION } from '../../../../src/ledger/index.js'
+import { temporaryDirectory } from '../../../store/support.js'
+import { ipam } from '../../../support/command-line.js'
+import { startImportServer } from '../../../support/import-server.js'
+import { StoreGateway } from '../../../support/store-gateway.js'
+import { t } from '../../../support/tap.js'
+
+const HOUR_MS = 3_600_000
+const FILES = {
+  'networks.csv': 'Subnet,Description\n10.0.0.0/24,Servers\n',
+  'both.csv': 'IP address,Hostname\n10.0.0.5,web-1\n10.0.0.6,web-2\n',
+  'one.csv': 'IP address,Hostname\n10.0.0.5,web-1\n',
+  'renamed.csv': 'IP address,Hostname\n10.0.0.5,web-9\n',
+  'bad.csv': 'IP address,Hostname\n10.0.0.5,web-1\n10.0.0.0,web-0\n',
+  'empty.csv': 'IP address,Hostname\n',
+}
+
+/** A command line, its exit code, and a pattern for what it prints. */
+type Step = readonly [line: string, code: number, printed?: RegExp]
+
+function commandLine(t: Test, url: string) {
+  const directory = temporaryDirectory(t)
+  for (const [name, text] of Object.entries(FILES)) writeFileSync(join(directory, name), text)
+  return async (...steps: readonly Step[]): Promise<string> => {
+    let lastOutput = ''
+    for (const [line, code, printed = /^/] of steps) {
+      const words = line.split(' ').map(word => (word in FILES ? join(directory, word) : word))
+      const run = await ipam(words, { IPAM_SERVER: url })
+      t.match({ code: run.code, text: run.out + run.err }, { code, text: printed }, line)
+      lastOutput = run.out
+    }
+    return lastOutput
+  }
+}
+
+async function start(t: Test, version?: number) {
+  const { harness, gateway } = await startImportServer(
+    t,
+    await StoreGateway.open(':memory:', version),
+  )
+  t.teardown(() => gateway.store.close())
+  return { gateway, check: commandLine(t, harness.url) }
+}
+
+t.test('an entry becomes missing, is removed, and returns with the undo', async t => {
+  const { check } = await start(t)
+  const all = 'import networks.csv both.csv --source git'
+  const fewer = 'import networks.csv one.csv --source git'
+  const pruned = await check(
+    [`${all} --check`, 5, /^RESULT +TYPE +VALUE +REASON\n.*git: 3 add\n/s],
+    ['source list', 0, /^No sources/],
+    [all, 2, /--yes imports without asking/],
+    [`${all} --yes --expect-every 1h`, 0, /git: 3 add\nImported; to undo/],
+    [`${all} --yes`, 0, /^Nothing has changed.\ngit: 3 same\n$/],
+    [`${all} --check`, 0],
+    [`${all} --check --json`, 0, /"differs": false/],
+    [`${fewer} --yes --prune-after 7d`, 0, /missing +address +10.0.0.6 .*git: 1 missing, 2 same/s],
+    [`${fewer} --check`, 5, /1 missing/],
+    ['source list', 0, /git +3 +1 +0 +.* every hour/],
+    [
+      'source show git --missing',
+      0,
+      /missing: +1\n.*SINCE\nallocation +10.0.0.6 +default +web-2 +20/s,
+    ],
+    ['source show git -o csv --columns value', 0, /^value\n10.0.0.0\/24\n10.0.0.5\n10.0.0.6\n$/],
+    ['who 10.0.0.6', 0, /source: +git\nmissing since: +20/],
+    ['network show 10.0.0.0/24', 0, /source: +git\n/],
+    ['__names sources', 0, /^git\n$/],
+    [`${fewer} --yes --prune-after 0s`, 0, /remove +address +10.0.0.6 .*git: 1 remove, 2 same/s],
+  )
+  const undo = `import --undo ${/--undo (\w+)/.exec(pruned)?.[1]}`
+  await check(
+    [`${undo} --dry-run`, 0, /restore +address +10.0.0.6.*would undo 1 row/s],
+    [undo, 0, /was undone/],
+    ['source forget git --dry-run', 0, /keep its 3 entries.*Nothing was changed/s],
+    ['source delete git', 0, /forgotten; 3 entries kept/],
+    ['source show git', 1, /git/],
+    [`${all} --yes --adopt`, 0],
+    ['source list', 0, /git +3 +0/],
+  )
+})
+
+t.test('--check without a source tells a difference from a refusal', async t => {
+  const { check } = await start(t)
+  await check(
+    ['import networks.csv one.csv --check --yes', 5, /--yes is ignored with --check/],
+    ['import networks.csv one.csv --yes', 0],
+    ['import networks.csv one.csv --check', 0],
+    ['import renamed.csv --check', 5, /web-9.*differs/s],
+    ['import bad.csv --check', 1, /1 row was refused/],
+    ['import --apply 0123456789ab --check', 2, /cannot be used with/],
+  )
+})
+
+t.test('a source whose every run is stopped becomes overdue', async t => {
+  const { check, gateway } = await start(t)
+  await check(['import networks.csv --source git --expect-every 1h --yes', 0])
+  gateway.timeMs += 2 * HOUR_MS
+  await check(
+    ['import empty.csv --source git --yes --force', 1, /error: /],
+    ['import empty.csv --source git --check', 1],
+    ['import networks.csv one.csv --source git --dry-run', 0],
+    ['import networks.csv --source git --check', 0],
+    ['source list', 0, /2 hours ago \(overdue\)/],
+    ['import networks.csv --source git --yes', 0],
+    ['source list --json', 0, /"overdue": false/],
+  )
+})
+
+t.test('options that make no sense are refused with the cause', async t => {
+  const { check } = await start(t)
+  const run = 'import networks.csv --yes'
+  for (const flag of ['--prune-after 0s', '--expect-every 1h', '--adopt', '--force'])
+    await check([`${run} ${flag}`, 2, new RegExp(`${flag.split(' ')[0]} needs --source`)])
+  for (const time of ['7', '1w', '-1d', '1.5d'])
+    await check([`${run} --source git --prune-after ${time}`, 2, /like 30m, 12h or 7d/])
+  await check(
+    [`${run} --source git --prune-after 99999999999999999999d`, 1, /prune_after_seconds/],
+    [`${run} --source=`, 2, /A value is needed/],
+    [`${run} --source ..`, 2, /letter or digit/],
+    [`${run} --source AWS/prod`, 1, /AWS\/prod/],
+    ['network list', 0, /^No networks/],
+  )
+})
+
+t.test('a held upgrade and an older node are named as the cause', async t => {
+  const unfinished = /once the upgrade of every node is finished/
+  const { check } = await start(t, SOURCE_VERSION - 1)
+  await check(
+    ['import networks.csv --source git --yes', 1, unfinished],
+    ['import networks.csv --yes', 0],
+  )
+  const older = createServer((request, response) => {
+    const refusal = JSON.stringify({ reason: 'no-such-path' })
+    request.resume().on('end', () => response.writeHead(404, { connection: 'close' }).end(refusal))
+  })
+  await once(older.listen(0, '127.0.0.1'), 'listening')
+  t.teardown(() => older.close())
+  const checkOlder = commandLine(t, `http://127.0.0.1:${(older.address() as AddressInfo).port}`)
+  for (const line of ['import one.csv --source git', 'source list', 'source forget git'])
+    await checkOlder([line, 1, unfinished])
+})
