@@ -1,6 +1,7 @@
 // Builds a golden log (a recorded Raft log whose replay must always give the same result) command by command, as three
 // nodes would append it. A ledger executes each command at once, so a script can use the ids it creates and assert each
 // outcome.
+import type { Network, Source } from '../../src/ledger/index.js'
 import {
   type Alert,
   type Command,
@@ -135,6 +136,15 @@ export class GoldenScript {
 
   import(uid: string): Import | null {
     return this.#rows.imports.imports.byKey(uid)
+  }
+
+  source(name: string): Source | null {
+    return this.#rows.sources.byName(name)
+  }
+
+  /** The networks that belong to any source, in id order. */
+  ownedNetworks(): Network[] {
+    return this.#rows.networks.all().filter(({ sourceId }) => sourceId !== undefined)
   }
 
   /** The oldest open alert about a network or an allocation. */

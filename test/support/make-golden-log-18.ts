@@ -44,6 +44,7 @@ import { shortImports } from './golden-chapters/short-imports.js'
 import { shortenedLeases } from './golden-chapters/shortened-leases.js'
 import { sightings } from './golden-chapters/sightings.js'
 import { siteRenames } from './golden-chapters/site-renames.js'
+import { sources } from './golden-chapters/sources.js'
 import { switchedOff } from './golden-chapters/switched-off.js'
 import { transferable } from './golden-chapters/transferable.js'
 import { troubles } from './golden-chapters/troubles.js'
@@ -126,6 +127,7 @@ function record(): readonly ApplyEntry[] {
   fullOutsideRanges(script)
   largeChanges(script)
   webhookOptions(script, users)
+  sources(script)
   return script.entries
 }
 

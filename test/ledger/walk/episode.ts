@@ -48,6 +48,7 @@ import { checkNextFree, checkPlan } from './plan-checks.js'
 import { checkPreview, previewOf } from './preview-checks.js'
 import { ReferenceJudge } from './reference-judge.js'
 import { ScopeJudge } from './scope-judge.js'
+import { SourceJudge } from './sources/source-judge.js'
 import { rehearsalOf, Twin, watchRehearsal } from './twin.js'
 import { InventoryJudge } from './undo/inventory-judge.js'
 import { LimitJudge } from './undo/limit-judge.js'
@@ -82,6 +83,7 @@ export class Episode {
   readonly inventory: InventoryJudge
   readonly siteNames: SiteNameJudge
   readonly vrfs: VrfJudge
+  readonly sources: SourceJudge
   readonly impact = new ImpactJudge(this)
   readonly #holders: HolderJudge
   readonly #groups: GroupJudge
@@ -106,6 +108,7 @@ export class Episode {
     this.inventory = new InventoryJudge(this.reads)
     this.siteNames = new SiteNameJudge(this.reads)
     this.vrfs = new VrfJudge(this.reads)
+    this.sources = new SourceJudge(this.reads)
     this.#holders = new HolderJudge(this.reads)
     this.#groups = new GroupJudge(this.reads)
     this.devices = new DeviceJudge(this.ledger, this.reads, this.#rows)
@@ -226,6 +229,7 @@ export class Episode {
       this.inventory.watch(caller),
       this.siteNames.watch(command, isJudged),
       this.vrfs.watch(command, version),
+      this.sources.watch(command),
     ]
     return () => {
       const changes = this.#rows.changesOf(revision)

@@ -25,7 +25,7 @@ import {
   sourceGenerators,
   sourceRun,
   sourceStepGenerators,
-} from './source-generators.js'
+} from './sources/source-generators.js'
 import { hostname, zoneGenerators } from './zone-generators.js'
 
 const STEPS_PER_PART = 4
@@ -167,6 +167,7 @@ const stepGenerators: {
     ...draw.some({ reason: 'one', holder: draw.name(), expiresMs: draw.expiresMs() ?? draw.nowMs }),
     ...draw.some({ details: { hostname: hostname(draw, draw.name()), tags: draw.tags() } }),
     ...draw.oneOf({ ip: draw.ip() }, { cidr: draw.cidr() }),
+    ...draw.some({ isCloud: true } as const),
   }),
 }
 type DistributedFields<Step> = Step extends unknown ? Omit<Step, 'type'> : never

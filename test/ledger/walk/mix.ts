@@ -22,6 +22,8 @@ import { hasPromises, served, statics } from './dhcp-generators.js'
 import type { Draw } from './draw.js'
 import { commandTypes, drawCommand } from './generators.js'
 import { canCarry, reshapeStory } from './reshape-stories.js'
+import { hasSources } from './sources/source-generators.js'
+import { sourceStory } from './sources/source-story.js'
 
 export type Wish = Pick<Request, 'command' | 'origin' | 'principal' | 'idempotency'>
 type Move = Command['type'] | 'undo'
@@ -67,6 +69,7 @@ export class Mix {
   readonly #networksMax: number
   readonly #storyRate: number
   readonly #reshapeRate: number
+  readonly #sourceRate: number
   /** What comes before anything else is drawn. */
   readonly #opening: Scene[] = ['user.bootstrap', 'vrf.create', 'network.create']
 
@@ -110,6 +113,7 @@ export class Mix {
     if (hasDevices) this.#opening.push('network.create', 'range.create', 'dhcp.set')
     this.#storyRate = hasDevices ? draw.oneOf(0, 0.03, 0.08) : 0
     this.#reshapeRate = types === commandTypes ? draw.oneOf(0, 0, 0, 0.01, 0.2) : 0
+    this.#sourceRate = types === commandTypes ? draw.oneOf(0, 0, 0, 0.02, 0.1) : 0
     this.#signedInRate = otherRate === 0 ? 0 : 0.85
     this.#networksMax = draw.oneOf(3, 4, 6, 9)
   }
@@ -121,6 +125,8 @@ export class Mix {
       this.#opening.push(...deviceStory(draw))
     if (this.#opening.length === 0 && canCarry(draw) && draw.chance(this.#reshapeRate))
       this.#opening.push(...reshapeStory(draw), ...draw.list(0, 1, () => undoOfLastChange))
+    if (this.#opening.length === 0 && hasSources(draw) && draw.chance(this.#sourceRate))
+      this.#opening.push(...sourceStory(draw))
     const command = draw.sensible(() => {
       const move = this.#opening.shift() ?? jobOf(draw, hasTimePassed) ?? this.#move(draw)
       if (typeof move === 'function') return move(draw)

@@ -136,6 +136,7 @@ async function runEpisode(
       ...episode.inventory.events,
       ...episode.siteNames.events,
       ...episode.vrfs.events,
+      ...episode.sources.events,
     ]
     tally.meet(events.map(event => `${wish.command.type}: ${event}`))
     tally.count(wish.command.type, outcome)

@@ -9,11 +9,18 @@ import { sourceOf } from './source-marks.js'
 /** Stored as the release reason of allocations, and as the cancel reason of reservations. */
 export const DELETED_WITH_NETWORK = 'Its network was deleted.'
 
-/** Import reservations, those of a cloud, and those that a source owns, in address order. */
+/** True for an import reservation, that of a cloud, and one that a source owns. */
+export function endsWithNetwork(context: CommandContext, reservation: Reservation): boolean {
+  return (
+    isKept(reservation) || reservation.isCloud === true || sourceOf(context, reservation) !== null
+  )
+}
+
+/** In address order. */
 export function endingWithNetwork(context: CommandContext, node: NetworkNode): Reservation[] {
   if (node.reservations === 0) return []
   const { first, last } = node.range
   return context.rows
     .reservationsIn(node.network.id, first, last, KEPT_PER_NETWORK_MAX)
-    .filter(one => isKept(one) || one.isCloud === true || sourceOf(context, one) !== null)
+    .filter(one => endsWithNetwork(context, one))
 }

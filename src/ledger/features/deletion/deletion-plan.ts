@@ -4,7 +4,7 @@ import { isFailure, tagValue, valueAt } from '../../../lib/index.js'
 import { placeOfNetwork } from '../../core/access/places.js'
 import { ContentsReader } from '../../core/claims/contents-reader.js'
 import { checkNoClash } from '../../core/claims/holders.js'
-import { isKept } from '../../core/claims/import-reservations.js'
+import { endsWithNetwork } from '../../core/claims/network-reservations.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { invalid, type Refused, refuse } from '../../core/decision.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
@@ -78,7 +78,7 @@ export function planDeletion(
   const isStale = command.ifContents !== null && command.ifContents !== tokenOf(plan)
   const refused =
     checkGrants(context, plan) ??
-    (needsEmpty ? checkUnused(plan) : null) ??
+    (needsEmpty ? checkUnused(context, plan) : null) ??
     (command.force ? checkScopesDisabled(networks) : null) ??
     checkNetworks(context, plan, command) ??
     checkHostLabels(plan) ??
@@ -180,10 +180,10 @@ function checkGrants(context: CommandContext, { networks, vlans }: DeletionPlan)
 }
 
 /** An address that an import only mentioned is not in use. */
-function checkUnused(plan: DeletionPlan): Refused | null {
+function checkUnused(context: CommandContext, plan: DeletionPlan): Refused | null {
   const allocations = countOf(plan, 'allocations')
   const reserved = plan.networks.flatMap(({ reservations }) => reservations)
-  const reservations = reserved.filter(one => !isKept(one)).length
+  const reservations = reserved.filter(one => !endsWithNetwork(context, one)).length
   if (allocations + reservations === 0) return null
   return refuse({ code: 'site-in-use', name: plan.what, allocations, reservations })
 }

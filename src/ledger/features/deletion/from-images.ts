@@ -1,6 +1,8 @@
 // Rebuilds deleted networks, ranges and VLAN pools from their images in the history, since their rows are gone.
+
 import { assert, isFailure } from '../../../lib/index.js'
 import type { Range } from '../../core/claims/range.js'
+import type { SourceMarks } from '../../core/claims/source-marks.js'
 import { dhcpOfImage } from '../../core/dhcp/scope.js'
 import type { Network, NumberPool, PoolFacet, SubnetFacet } from '../../core/entities.js'
 import type { CustomFields, Image } from '../../declarations/image.js'
@@ -34,6 +36,12 @@ export function networkFromImage(
     creatorId,
     ...(image.holders !== undefined && { holders: image.holders as readonly string[] }),
     ...(scope !== null && { dhcp: JSON.stringify(scope) }),
+    ...marksFromImage(image),
+  }
+}
+
+export function marksFromImage(image: Image): SourceMarks {
+  return {
     ...(image.source_id !== undefined && { sourceId: Number(image.source_id) }),
     ...(image.missing_since !== undefined && {
       missingSinceMs: parseIsoTime(String(image.missing_since)),

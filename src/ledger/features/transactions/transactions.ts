@@ -9,6 +9,7 @@ import { WHOLE_LISTS_VERSION } from '../../declarations/command-versions.js'
 import { TRANSACTION_ROWS_MAX, TRANSACTION_STEPS_MAX } from '../../declarations/limits.js'
 import { withDualStackPairs } from '../allocations/dual-stack.js'
 import { bringBack } from '../restoring/bring-back.js'
+import { returnMarks } from '../sources/undone-revision.js'
 import type { TransactionCommand } from './commands.js'
 import { resolveStep } from './step-references.js'
 
@@ -29,5 +30,6 @@ export function decideTransaction(context: CommandContext, command: TransactionC
     context.version >= WHOLE_LISTS_VERSION ? limits : bulkLimits,
   )
   if (isFailure(decided)) return decided
+  if (undoes !== undefined) returnMarks(context, undoes)
   return answer({ type: 'transaction', results: decided.results })
 }

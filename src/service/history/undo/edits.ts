@@ -55,6 +55,9 @@ const emptyValues: Image = { tags: [], all_usable: false, shared: false }
 /** Fields that change as a side effect of any edit. */
 const DERIVED: ReadonlySet<string> = new Set(['revision', 'updated_at', 'created_by'])
 
+/** The fields that tie an entry to an import source. No command sets them, but the ledger returns them after an undo. */
+export const SOURCE_FIELDS: readonly string[] = ['source_id', 'missing_since']
+
 export function undoAllocationEdit(
   { id, revision, before, after }: NetChange,
   context: UndoContext,
@@ -170,6 +173,13 @@ export function reservationChanges(
 
 export function reservedHostChanges(before: Image | null, after: Image | null): ReservationChanges {
   return { ...oldValues(before, after, reservedHostFields), ...revertedCustomFields(before, after) }
+}
+
+/** Whether an import adopted the entry, or changed its marks. An entry that a person moves loses them instead. */
+export function wasMarkedByImport({ before, after }: Pick<NetChange, 'before' | 'after'>): boolean {
+  if (before === null || after === null) return false
+  const differs = (field: string): boolean => before[field] !== after[field]
+  return differs('cloud') || (after.source_id !== undefined && SOURCE_FIELDS.some(differs))
 }
 
 export function sameNames(...fields: readonly string[]): FieldNames {

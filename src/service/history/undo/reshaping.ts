@@ -12,7 +12,7 @@ import { because, isFailure, type Reason, type Why } from '../../../lib/index.js
 import type { Reads } from '../../../store/index.js'
 import { ServiceRefused } from '../../refusals.js'
 import { aroundShrinking } from './dhcp.js'
-import { changedFields, undoNetworkEdit } from './edits.js'
+import { changedFields, SOURCE_FIELDS, undoNetworkEdit, wasMarkedByImport } from './edits.js'
 import { undoGrant } from './grants.js'
 import type { NetChange } from './steps.js'
 
@@ -21,7 +21,12 @@ type Opposite = Extract<
   { type: 'network.resize' | 'network.move' | 'network.merge' }
 >
 
-const PLACE_FIELDS: ReadonlySet<string> = new Set(['network_id', 'vrf_id', 'revision'])
+const PLACE_FIELDS: ReadonlySet<string> = new Set([
+  'network_id',
+  'vrf_id',
+  'revision',
+  ...SOURCE_FIELDS,
+])
 
 /**
  * @returns the opposite commands, and the changes that they do not undo
@@ -99,7 +104,8 @@ function undoResizeAndMove(
 ): TransactionStep[] {
   const { id, revision, before, after } = change
   const [cidr, vrfId] = [String(before?.cidr), Number(before?.vrf_id)]
-  const edits = undoNetworkEdit({ ...change, after: { ...after, cidr, vrf_id: vrfId } })
+  const marks = Object.fromEntries(SOURCE_FIELDS.map(field => [field, before?.[field] ?? null]))
+  const edits = undoNetworkEdit({ ...change, after: { ...after, ...marks, cidr, vrf_id: vrfId } })
   if (typeof edits === 'string') throw notUndoable(edits)
   const target = { id, ifRevision: revision }
   const opposites: Opposite[] = differs(change, 'cidr')
@@ -155,7 +161,10 @@ function hasNewContents(reads: Reads, { id, revision, after }: NetChange): boole
 
 function hasOnlyMoved({ entity, before, after }: NetChange): boolean {
   if (entity === 'network' || entity === 'zone' || before === null || after === null) return false
-  return changedFields(before, after).every(field => PLACE_FIELDS.has(field))
+  return (
+    !wasMarkedByImport({ before, after }) &&
+    changedFields(before, after).every(field => PLACE_FIELDS.has(field))
+  )
 }
 
 function differs({ before, after }: NetChange, field: string): boolean {

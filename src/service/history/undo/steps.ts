@@ -19,6 +19,7 @@ import {
   undoNumberEdit,
   undoRangeEdit,
   undoVrfEdit,
+  wasMarkedByImport,
 } from './edits.js'
 import { holdersIn, rejoins, undoHoldersAndEdit } from './holders.js'
 import { type NameOf, obstacleOf, undoRecord, undoZone } from './zones.js'
@@ -61,6 +62,7 @@ export const SCANS_DECIDE =
 
 /** @returns the undo steps, or a phrase explaining why the change cannot be undone */
 export function undoStepsOf(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
+  if (wasMarkedByImport(change)) return 'an import changed its source or marks: undo that import'
   switch (change.entity) {
     case 'allocation':
       return undoAllocation(change, context)
@@ -89,6 +91,7 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
 
 /** Whether a transaction step can undo the change; later changes may still prevent the undo. */
 export function mayBeUndone({ entity, before, after }: Change): boolean {
+  if (wasMarkedByImport({ before, after })) return false
   if (entity === 'network') return before !== null && after !== null
   if (entity === 'allocation' && leaseObstacleOf(before, after) !== null) return false
   if (entity === 'allocation') return isAllocated(before) || isAllocated(after)

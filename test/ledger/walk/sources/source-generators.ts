@@ -5,8 +5,8 @@ import {
   type SourceEntryKind,
   type SourceMarks,
   type SourceRun,
-} from '../../../src/ledger/index.js'
-import type { Draw, Generators } from './draw.js'
+} from '../../../../src/ledger/index.js'
+import type { Draw, Generators } from '../draw.js'
 
 const sourceName = (draw: Draw): string => draw.rarely('No Name', draw.oneOf('aws', 'aws', 'git'))
 
@@ -19,8 +19,7 @@ export function hasSources({ reads }: Draw): boolean {
   return (reads.cluster()?.commandVersion ?? 1) >= SOURCE_VERSION
 }
 
-export function sourceRun(draw: Draw): SourceRun {
-  const name = sourceName(draw)
+export function sourceRun(draw: Draw, name = sourceName(draw)): SourceRun {
   const source = draw.reads.sources.byName(name)
   return {
     name,

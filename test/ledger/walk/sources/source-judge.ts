@@ -1,0 +1,60 @@
+// The import of a source never changes or removes what that source does not own. The judge reads the recorded changes,
+// and shares no code with the ledger's checks.
+import type { Change, Command, Image } from '../../../../src/ledger/index.js'
+import type { Reads } from '../../../../src/store/index.js'
+
+/** An entry follows its address into a new network, or into the parent of a removed one, which is then written too. */
+const BOOKKEEPING: ReadonlySet<string> = new Set(['revision', 'updated_at', 'network_id'])
+const MARKS: ReadonlySet<string> = new Set(['revision', 'updated_at', 'source_id', 'missing_since'])
+
+export class SourceJudge {
+  /** What the last step did. */
+  events: string[] = []
+
+  constructor(private readonly reads: Reads) {}
+
+  /** Call before the step. @returns what to call after it, which throws if the rule was broken */
+  watch(command: Command): (changes: readonly Change[]) => void {
+    const stored = command.type === 'import.advance' ? this.reads.imports.import(command.uid) : null
+    const sourceId = stored?.source?.id ?? null
+    return changes => {
+      this.events = []
+      if (sourceId === null) return
+      for (const change of changes) {
+        if (stored?.state === 'applying') this.#judge(change, sourceId)
+        else if (change.action === 'network.created')
+          this.events.push('an undo brought back the network of a source')
+      }
+    }
+  }
+
+  #judge({ action, entity, entityId, before, after }: Change, sourceId: number): void {
+    const fail = (what: string): never => {
+      const images = `${JSON.stringify(before)}\n  ${JSON.stringify(after)}`
+      throw new Error(`a source ${what}: ${action}\n  ${entity} ${entityId}\n  ${images}`)
+    }
+    if (before === null) {
+      const isEntry = ['network', 'allocation', 'reservation'].includes(entity)
+      if (isEntry && after?.source_id !== sourceId) fail('does not own what it created')
+      return
+    }
+    if (before.source_id === sourceId) {
+      if (/deleted|released|cancelled/.test(action)) this.events.push(`a source's run: ${action}`)
+      return
+    }
+    const isUnowned = this.reads.sources.byId(Number(before.source_id ?? 0)) === null
+    const isAdopted =
+      isUnowned && after?.source_id === sourceId && differsOnlyIn(MARKS, before, after)
+    // Reservations of nobody's give way to any import, and a cloud's end with their network.
+    const mayEnd =
+      entity === 'reservation' && isUnowned && (before.kept ?? before.discovered ?? before.cloud)
+    if (!isAdopted && !mayEnd && !(after && differsOnlyIn(BOOKKEEPING, before, after)))
+      fail('changed what it does not own')
+  }
+}
+
+function differsOnlyIn(allowed: ReadonlySet<string>, before: Image, after: Image): boolean {
+  return Object.keys({ ...before, ...after }).every(
+    field => allowed.has(field) || JSON.stringify(before[field]) === JSON.stringify(after[field]),
+  )
+}
