@@ -123,6 +123,9 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   'a range rolled back': ['transaction'],
   'all_usable rolled back': ['transaction'],
   'a member brought back an allocation': ['allocation.restore', 'transaction', 'deletion.undo'],
+  "a source's run: network.deleted": ['import.advance'],
+  "a source's run: allocation.released": ['import.advance'],
+  'an undo brought back the network of a source': ['import.advance'],
   'a member brought back a network': ['deletion.undo'],
   "a member's address got the name of another's host": [
     'allocation.create',

@@ -137,14 +137,17 @@ export class ScopeJudge {
     if (action === 'site.renamed') return
     // An owner may revoke a key even in a zone that they no longer manage.
     if (action === 'zone-key.deleted' && before?.user_id === id && narrowing === null) return
+    // A source has no place in the plan, and is its owner's to change.
+    if (entity === 'source' && (after ?? before)?.user_id === id) return
     if (this.#followsHost(change)) return
     const hasNoCreator = /^(range|record|zone-key)$/.test(entity)
     const needsManage = entity === 'network' || entity === 'number-pool' || hasNoCreator
     const level = needsManage ? 'manage' : 'allocate'
     const creator =
       entity === 'reservation' ? after?.holder_id : this.#creators.get(`${entity} ${entityId}`)
+    const endsWithNetwork = after?.cancel_reason && (after.cloud ?? after.source_id)
     // A split's parts are their source's. What was discovered or kept is anybody's.
-    const isNobodys = after?.discovered || after?.kept
+    const isNobodys = after?.discovered || after?.kept || endsWithNetwork
     const isOwn = creator === id || hasNoCreator || isNobodys
     const spots = [before, after].flatMap(image => (image ? this.#spotOf(change, image) : []))
     for (const spot of [...spots, ...placesNewlyShared(change)]) {

@@ -49,7 +49,7 @@ export function sources(script: GoldenScript): void {
     removal('allocation', { id: manualId, revision: script.ownedNetworks()[0]?.revision ?? 0 }),
     ...script.ownedNetworks().map(one => removal('network', one)),
   ])
-  runToItsEnd('import.apply', '50c0ce000003')
+  script.expectRefusal('source-changed', { type: 'import.apply', uid: '50c0ce000003' })
   runToItsEnd('import.undo', '50c0ce000004')
   script.run({ type: 'source.record-run', run: { ...run(), expectedIntervalMs: 3_600_000 } })
   script.run(resize(networkIds[0] as number, '198.19.209.0/25'))
