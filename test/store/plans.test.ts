@@ -23,6 +23,8 @@ const ALLOWED = [
   /^SCAN changes$/,
   // One row for each scanned network, for the leader's sweep.
   /^SCAN scans$/,
+  // There are at most 1,000 import sources.
+  /^SCAN sources USING (COVERING )?INDEX sources_by_name$/,
   // A list that is passed as a parameter.
   /^SCAN json_each VIRTUAL TABLE/,
   /^SEARCH /,
@@ -69,7 +71,7 @@ t.test('query plans use indexes, and neither scan nor sort', async t => {
   new PageQueries(db)
   new SqliteReads(db, { ledger: new Ledger(rows), state: rows.state })
   t.ok(prepared.length > 40, 'the statements were recorded')
-  // The imports table has at most 50 rows, so it may be scanned.
+  // The imports table has at most 100 rows, and six for each source, so it may be scanned.
   const onLargeTables = prepared.filter(sql => !/FROM imports\b/.test(sql))
   for (const [detail, sql] of plansOf(db, onLargeTables)) {
     t.ok(

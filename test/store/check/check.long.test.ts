@@ -159,7 +159,7 @@ const damages: readonly Damage[] = [
   {
     sql: `INSERT INTO past_allocations SELECT 77, network_id, vrf_id, family, first, last, kind,
           prefix_length, hostname, description, tags, status, allocated_ms, expires_ms, released_ms,
-          held_until_ms, revision, block_id, owner, NULL, NULL, NULL, NULL, NULL FROM past_allocations WHERE id = 1`,
+          held_until_ms, revision, block_id, owner, NULL, NULL, NULL, NULL, NULL, NULL, NULL FROM past_allocations WHERE id = 1`,
     area: 'history',
     message: /^1 rows of kind allocation have no history/,
   },

@@ -19,10 +19,10 @@ import { checkManages, ofContents } from '../deletion/contents.js'
 import { changedSince, readHolds } from '../deletion/deleted.js'
 import { networkFromImage } from '../deletion/from-images.js'
 import { restoreDeleted, restoreReservation } from '../deletion/restoring.js'
-import { refuseUngrantedStep } from '../imports/grants.js'
 import { adopt } from '../networks/adoption.js'
 import { planNetwork } from '../networks/networks.js'
 import { bringBack } from '../restoring/bring-back.js'
+import { refuseUngrantedReservation } from './grants.js'
 import type { RemovalUndo } from './steps.js'
 
 type Removal = RemovalUndo & { readonly revision: number }
@@ -69,7 +69,7 @@ function bringBackReservation(
   if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: `vrf-${vrfId}` })
   const cidr = { family, first, prefixLength }
   const step = { type: 'reservation.add', uid, vrf: vrf.name, cidr: formatCidr(cidr) } as const
-  const ungranted = refuseUngrantedStep(context, step)
+  const ungranted = refuseUngrantedReservation(context, step)
   if (ungranted !== null) return ungranted
   // The place is checked as the holder, since only one holder's reservations may nest.
   const caller = context.origin

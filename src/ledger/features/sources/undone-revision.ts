@@ -8,8 +8,8 @@ import type { Change } from '../../core/history/change.js'
 import type { Image } from '../../declarations/image.js'
 import { TRANSACTION_ROWS_MAX } from '../../declarations/limits.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
+import { nodeAtAddress } from '../../space/networks/tree-queries.js'
 import { marksFromImage } from '../deletion/from-images.js'
-import { nodeOf } from '../imports/import-kept.js'
 import { type Entry, liveEntry, writeMarks } from './entries.js'
 
 /** It stops at the row limit of a transaction, so that the undo of a very large move still succeeds. */
@@ -39,9 +39,13 @@ function entryAfterUndo(
   const entry = liveEntry(context, { kind, id })
   if (!isFailure(entry)) return after?.source_id === undefined ? entry : null
   const ended = action === 'reservation.cancelled' ? context.rows.reservation(id) : null
-  const node = ended && nodeOf(context, ended)
-  const row = ended && node && reservationAt(context, node, ended.first)
-  const isSameKind = row?.prefixLength === ended?.prefixLength && row?.holder === ended?.holder
+  if (ended === null) return null
+  const node = nodeAtAddress(context.space, ended.vrfId, {
+    family: ended.family,
+    value: ended.first,
+  })
+  const row = node && reservationAt(context, node, ended.first)
+  const isSameKind = row?.prefixLength === ended.prefixLength && row.holder === ended.holder
   return row && isSameKind ? { kind: 'reservation', row } : null
 }
 
