@@ -175,5 +175,6 @@ function masked(text: string): string {
     .replace(/127\.0\.0\.1:\d+/g, 'SERVER')
     .replace(/\b[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\b/g, 'UUID')
     .replace(/\b[\da-f]{64}\b/g, 'HASH')
+    .replace(/(?<=import_id": "|Z,)[\da-f]{12}\b/g, 'IMPORT')
     .replace(/(?<="chainHead": ")[\da-f]+/g, 'HASH')
 }
