@@ -34,6 +34,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['preview', () => import('./preview.js')],
   ['profile', () => import('./profile.js')],
   ['restart', () => import('./restart.js')],
+  ['sources', () => import('./sources.js')],
   ['start', () => import('./start.js')],
   ['table', () => import('./table.js')],
   ['member-table', () => import('./member-table.js')],

@@ -6,6 +6,8 @@ export const sourceTemplates = {
   'row-listed-again': 'it is listed again',
   'row-adopted': 'the source adopts it',
   'row-ends-with-network': 'the cloud keeps it for itself, so it now ends with its network',
+  'row-gateway-next-run':
+    'it gets the gateway {ip} in the next run, once the network that it replaces is gone',
   'row-vpc-overlaps': '{vpc} overlaps {other}',
   'row-vpc-refused': 'it belongs to {vpc}, which is refused',
   'row-vpc-fits':

@@ -82,7 +82,7 @@ export function* makePlan(
   for (const [at, row] of rows.all()) {
     // A row without an item already has its result: the parser refused or skipped it.
     if (!('item' in row)) {
-      yield { changes: [], step: null, ...row }
+      yield { changes: [], step: null, ...row, reason: vpcs?.reasons.get(at) ?? row.reason }
       continue
     }
     const isEarly = earlyTypes.includes(row.item.type)

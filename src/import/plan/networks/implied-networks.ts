@@ -80,6 +80,8 @@ export class ImpliedNetworks {
     if (item.type !== 'address') return false
     const isLone = item.prefixLength === addressBits(family) && this.networks.state.hasModelVersion
     if (isLone || (item.prefixLength === null && this.options.outside)) return true
+    // Its network is about to be deleted, so it needs another.
+    if (this.networks.state.networkAt(vrf, { family, value }) !== null) return false
     // It is there already.
     const holder = this.networks.holderAt(vrf, family, { first: value, last: value }, null)
     return holder?.kind === 'allocation' || holder?.kind === 'hold'

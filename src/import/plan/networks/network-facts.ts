@@ -134,6 +134,7 @@ export class NetworkFacts {
     const { family, value } = address
     if (!mayBeGateway(address, network.cidr)) return false
     if (isLinkLocalGateway(network.cidr, value)) return true
+    if (this.networks.liesInDeletedSubnet(vrf, network.cidr, address)) return false
     const holder = this.networks.holderAt(vrf, family, { first: value, last: value }, network)
     const isInChild =
       this.networks.at(vrf, address)?.cidr.prefixLength !== network.cidr.prefixLength

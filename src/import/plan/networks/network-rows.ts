@@ -100,7 +100,7 @@ export class NetworkRows {
     const whyNot = this.networks.refused.whyNotMade(vrf, text)
     if (whyNot !== null) return refused(whyNot)
     const link = this.numbers.linkOf(item)
-    const gatewayNote = unusableGateway(item, cidr)
+    const gatewayNote = unusableGateway(item, cidr) ?? this.#delayedGateway(vrf, item, cidr)
     const notes = [gatewayNote, missingVlan(item, link)].filter(note => note !== null)
     const subnet = { gateway: gatewayNote ? null : item.gateway, vlanId, location, customFields }
     const holder = item.holders?.[0]
@@ -120,6 +120,13 @@ export class NetworkRows {
     const verdict = this.holders.inNetwork(added, row, item, vrf, parent)
     if (verdict.step !== null) this.networks.add(vrf, made)
     return verdict
+  }
+
+  /** A gateway cannot lie in a subnet, and the network that a larger one replaces is its subnet for a moment. */
+  #delayedGateway(vrf: string, { gateway }: NetworkItem, cidr: HostCidr): Clause | null {
+    const isDelayed =
+      gateway !== null && this.networks.liesInDeletedSubnet(vrf, cidr, addressFrom(gateway))
+    return isDelayed ? clause('row-gateway-next-run', { ip: gateway }) : null
   }
 
   /** A source never changes a network that it does not own, not even by taking over its gateway. */

@@ -132,6 +132,12 @@ export class NetworkPlanner {
     return null
   }
 
+  /** Whether the address lies in a subnet of `outer` that is deleted only after the networks have been made. */
+  liesInDeletedSubnet(vrf: string, outer: Cidr, address: Address): boolean {
+    const known = this.deleted.size === 0 ? null : this.state.networkAt(vrf, address)
+    return known !== null && this.deleted.has(known.id) && known.prefixLength > outer.prefixLength
+  }
+
   /** The most specific existing network that contains the address and is not deleted. */
   #remainingAt(vrf: string, address: Address): Network | null {
     const known = this.state.networkAt(vrf, address)

@@ -28,6 +28,8 @@ type Refusal = { readonly vpc: ListedVpc; readonly why: Clause }
 export type VpcPlacement = {
   /** The listing, in which the rows of the refused VPCs have their result. */
   readonly rows: PackedRows
+  /** By the index in `rows`, why a row is refused. Packed rows cannot hold the ledger's refusals. */
+  readonly reasons: ReadonlyMap<number, Sentence>
   readonly vrf: string
   /** The CIDRs of the refused VPCs. */
   readonly refused: readonly CloudNetwork[]
@@ -67,7 +69,7 @@ export function* placeVpcs(
     yield null
   }
   return {
-    rows: refusals.length === 0 ? rows : yield* withRefusals(rows, refusals),
+    ...(refusals.length === 0 ? { rows, reasons: new Map() } : yield* withRefusals(rows, refusals)),
     vrf,
     refused: refusals.map(({ vpc }) => vpc),
     accepted: placed.all().flatMap(({ members }) => members.map(({ cidr }) => cidr)),
@@ -144,18 +146,24 @@ function* vpcsOf(rows: PackedRows): Generator<null, ListedVpc[]> {
 function* withRefusals(
   rows: PackedRows,
   refusals: readonly Refusal[],
-): Generator<null, PackedRows> {
+): Generator<null, Pick<VpcPlacement, 'rows' | 'reasons'>> {
   const byPlace = new Map<string, Set<Refusal>>()
   for (const refusal of refusals)
     for (const { row } of refusal.vpc.members)
       byPlace.set(placeOf(row), (byPlace.get(placeOf(row)) ?? new Set<Refusal>()).add(refusal))
   const packer = new RowPacker()
+  const reasons = new Map<number, Sentence>()
+  let count = 0
   for (const [, row] of rows.all()) {
     const kept = 'item' in row ? afterRefusals(row, byPlace.get(placeOf(row)) ?? []) : row
-    if (kept !== null) packer.add(kept)
     yield null
+    if (kept === null) continue
+    const isRefusedHere = kept !== row && 'reason' in kept
+    if (isRefusedHere) reasons.set(count, kept.reason)
+    packer.add(isRefusedHere ? { ...kept, reason: [] } : kept)
+    count++
   }
-  return new PackedRows(packer.finish())
+  return { rows: new PackedRows(packer.finish()), reasons }
 }
 
 /** @returns null for a reserved address of a refused subnet, whose row would only repeat that of the subnet */
