@@ -224,8 +224,9 @@ function requireRows(kind: string, rows: RowEmitter): void {
   if (count > 0) return
   const [first] = accounts.unread.lines
   const unread = first === undefined ? [] : [`The first line that was not read: ${first.text}`]
-  const why =
-    [...notes.slice(-1).map(english), ...unread].join(' ') || 'There are only headers in it.'
+  const isEmptyList = columns.all.length === 0 && LIST_KINDS.test(kind)
+  const contents = isEmptyList ? 'Its list is empty.' : 'There are only headers in it.'
+  const why = [...notes.slice(-1).map(english), ...unread].join(' ') || contents
   const message = `Nothing in the file can be imported. ${why}`
   // An error message in place of a listing has no rows either, but it has no known columns.
   const isList = columns.all.length > 0 || LIST_KINDS.test(kind)

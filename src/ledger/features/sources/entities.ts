@@ -1,6 +1,14 @@
 // A source is a named series of imports. It owns the networks, allocations and reservations that its imports create.
 
-import { count, maybe, notInHistory, text, texts, time } from '../../declarations/field.js'
+import {
+  count,
+  historyAs,
+  maybe,
+  notInHistory,
+  text,
+  texts,
+  time,
+} from '../../declarations/field.js'
 import { type RecordOf, record } from '../../declarations/record.js'
 
 export const SOURCES_MAX = 1000
@@ -17,7 +25,7 @@ export const Source = record({
   format: text,
   accounts: texts,
   /** How often it should run; null if nobody said so. */
-  expectedIntervalMs: maybe(count),
+  expectedIntervalMs: historyAs('expected_interval_seconds', maybe(count), ms => ms && ms / 1000),
   createdMs: time,
   revision: count,
   lastRunMs: notInHistory(time),
