@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { now } from '../api/clock'
 import type { Allocation, Api, CustomValues, TakenAddress } from '../api/types'
+import { SourceText } from '../parts/SourceMark'
 import { exactTime, formatRelativeTime, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { Unbroken } from '../ui/Unbroken'
@@ -20,8 +21,12 @@ export function AddressFacts({ record, allocation, reservation }: Props): ReactN
   const endsAt = allocation?.dhcp ? allocation.expires_at : record?.ends_at
   const formerMacs = allocation?.former_mac_addresses?.join(' ')
   const { device_type: deviceType, location, allocated_at: allocatedAt } = allocation ?? {}
+  const { source, missing_since: missingSince } = allocation ?? reservation ?? {}
   return (
     <>
+      <Fact name={t('source')}>
+        {source && <SourceText source={source} missingSince={missingSince} />}
+      </Fact>
       <Fact name={t('addresses')} isMono>
         {record?.end_ip && rangeOf(record)}
       </Fact>

@@ -127,6 +127,7 @@ function labelOf(change: Change): TextKey {
   if (action === 'ip_allocated' && after?.dhcp) return 'dhcpLeasedIt'
   if (action === 'ip_released' && isDeclined(after)) return 'dhcpDeclinedIt'
   if (before?.dhcp === true && after && !after.dhcp) return 'dhcpMadeItStatic'
+  if (before && !before.missing_since && after?.missing_since) return 'markedItMissing'
   // The only actions without a label are changes of the gateway.
   return actionLabels[action] ?? 'madeItGateway'
 }

@@ -6,6 +6,7 @@ import { useChangeable } from '../api/rights'
 import { SelectAllBox, SelectBox, SelectionBar } from '../bulk/SelectBox'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree/tree'
+import { MissingMark } from '../parts/SourceMark'
 import { VerdictAt } from '../sightings/Verdicts'
 import { exactTime, formatCount, formatRelativeTime, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
@@ -134,7 +135,7 @@ function ListRow(props: RowProps): ReactNode {
   const isHovered = useIsHovered(first, last) && !range
   const state = holder?.state ?? 'free'
   const { allocation: id, hostname, description, mac_address: mac } = holder?.record ?? {}
-  const endsAt = holder?.record?.ends_at
+  const { ends_at: endsAt, source, missing_since: missingSince } = holder?.record ?? {}
   const ip = formatAddress(network.version, first)
   const freeLabel = last === first ? t('isFree') : t('nFree', { n: formatCount(last - first + 1n) })
   const name = holder ? (hostname ?? description ?? t(stateNameOf(holder))) : freeLabel
@@ -169,6 +170,7 @@ function ListRow(props: RowProps): ReactNode {
       ) : (
         <span className="list-name">
           <span className="cut">{name}</span>
+          <MissingMark source={source} missingSince={missingSince} />
           {isScanned && holder && first === last && <VerdictAt network={network} address={first} />}
         </span>
       )}

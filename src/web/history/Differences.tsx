@@ -32,6 +32,9 @@ const fieldLabels: { readonly [field: string]: TextKey } = {
   last: 'lastNumber',
   value: 'number',
   vrf_id: 'vrf',
+  missing_since: 'missing',
+  cloud: 'reservedByCloud',
+  expected_interval_seconds: 'sourceInterval',
   hold_hours: 'holdHours',
   custom_fields: 'fields',
   reserved_by: 'by',
@@ -67,6 +70,7 @@ const fieldLabels: { readonly [field: string]: TextKey } = {
   dhcp_ignore_client_id: 'dhcpByMac',
   dhcp_shares_wire_with: 'dhcpSharesWire',
 }
+const fieldsInSeconds = ['dhcp_lease_time', 'expected_interval_seconds']
 const ISO_TIME = /^\d{4}-\d\d-\d\dT/
 
 type Props = {
@@ -131,7 +135,7 @@ function labelOf(field: string): string {
 export function Line(props: Difference & { readonly label?: string }): ReactNode {
   const { field, before, after, label = labelOf(field) } = props
   const format = (value: string): string => {
-    if (field === 'dhcp_lease_time') return formatLeaseTime(Number(value))
+    if (fieldsInSeconds.includes(field)) return formatLeaseTime(Number(value))
     return ISO_TIME.test(value) ? formatRelativeTime(value) : value
   }
   return (

@@ -187,6 +187,7 @@ export const kinds = {
   notification: 'kindNotification',
   notification_rule: 'kindRule',
   job: 'kindJob',
+  source: 'kindSource',
 } as const satisfies { readonly [type: string]: TextKey }
 
 const actionLabels: { readonly [action: string]: TextKey } = {

@@ -71,6 +71,8 @@ function ownWordsOf(group: EntryGroup, lookUp: LookUp): Partial<Words> {
     const name = asText(lookUp('subnet', values.subnet_id)?.network)
     return { rest: name && t('saidTo', { name }) }
   }
+  const sourceChange = sourceChangeOf(first)
+  if (sourceChange) return { rest: t(sourceChange) }
   switch (first.entity_type) {
     case 'cluster':
       return clusterWordsOf(first)
@@ -91,6 +93,14 @@ function ownWordsOf(group: EntryGroup, lookUp: LookUp): Partial<Words> {
     default:
       return {}
   }
+}
+
+/** The text for an edit by which an import source adopts an entry, or sets or clears its missing mark. */
+function sourceChangeOf({ action, old_values: before, new_values: after }: Entry): TextKey | null {
+  if (action !== 'UPDATE' || !before || !after?.source_id) return null
+  if (before.source_id !== after.source_id) return 'saidAdopted'
+  if (Boolean(before.missing_since) === Boolean(after.missing_since)) return null
+  return after.missing_since ? 'saidMissing' : 'saidListed'
 }
 
 function networkWordsOf({ first, entries }: EntryGroup): Partial<Words> {

@@ -53,7 +53,7 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
         <Loading />
       </SummaryPage>
     )
-  const { summary, name, kind } = importJob
+  const { summary, name, kind, source } = importJob
   // Changing an option uploads the file again, which is possible only while this tab still has it.
   const mayChange = upload?.id === id && importJob.state === 'planned'
   return (
@@ -61,7 +61,12 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
       <p className="import-file">
         <b>{name ?? kind}</b>
         {kind !== 'table' && <span className="quiet">({kind})</span>}
-        {kind !== 'copy' && (
+        {source && (
+          <span>
+            <span className="quiet">{t('source')}</span> {source}
+          </span>
+        )}
+        {kind !== 'copy' && !source && (
           <Link to="import" className="word-button">
             {t('anotherFile')}
           </Link>
@@ -69,7 +74,7 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
       </p>
       <div className="counts">
         {results
-          .filter(result => summary[result] > 0)
+          .filter(result => summary[result])
           .map(result => (
             <button
               key={result}
@@ -78,7 +83,7 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
               onClick={() => setResultFilter(resultFilter === result ? null : result)}
             >
               <span className={`result ${result}`}>{t(result)}</span>
-              <b className="num">{formatCount(summary[result])}</b>
+              <b className="num">{formatCount(summary[result] ?? 0)}</b>
             </button>
           ))}
       </div>
@@ -104,6 +109,7 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
 
 function headlineOf({
   kind,
+  source,
   state,
   summary,
   steps,
@@ -111,11 +117,16 @@ function headlineOf({
   kept: notUndoneCount,
   kept_addresses: keptCount,
 }: Import): string {
-  const total = results.reduce((sum, result) => sum + summary[result], 0)
+  const total = results.reduce((sum, result) => sum + (summary[result] ?? 0), 0)
   switch (state) {
     case 'planned':
       // A pool has a row, but is made with its network.
       if (kind === 'copy') return t('rowsWillChange', { n: summary.add, all: total })
+      // A row of a source's run can take several steps.
+      if (source && steps > 0) {
+        const { add, change, missing = 0, remove = 0 } = summary
+        return t('rowsWillChange', { n: add + change + missing + remove, all: total })
+      }
       if (steps > 0) return t('rowsWillChange', { n: steps - keptCount, all: total })
       return summary.same === total && !summary.unread
         ? t('nothingNew')
@@ -174,11 +185,12 @@ function Progress({ importJob }: { readonly importJob: Import }): ReactNode {
 }
 
 function Actions({ importJob }: { readonly importJob: Import }): ReactNode {
-  const { id, kind, state, steps, made: changeCount, summary } = importJob
+  const { id, kind, source, state, steps, made: changeCount, summary } = importJob
   // True while the preview is being recomputed after an option was changed.
   const isPlanning = useIsPlanning()
   // Each import reservation is a step too. They count as rows only if the import does nothing else.
   const rowCount = steps - importJob.kept_addresses || steps
+  const importLabel = source ? t('sourceApplyRun') : t('importN', { n: rowCount })
   return (
     <>
       {state === 'planned' && steps > 0 && (
@@ -187,7 +199,7 @@ function Actions({ importJob }: { readonly importJob: Import }): ReactNode {
           isWaiting={isPlanning}
           work={() => runImportAction(id, 'apply')}
         >
-          {kind === 'copy' ? t('copy') : t('importN', { n: rowCount })} <Icon name="to" />
+          {kind === 'copy' ? t('copy') : importLabel} <Icon name="to" />
         </ActionButton>
       )}
       {state === 'planned' && steps === 0 && importJob.configures_dhcp && (

@@ -36,9 +36,10 @@ export function ImportStart(): ReactNode {
 const columns = (): Column<Import>[] => [
   {
     title: t('file'),
-    cell: ({ id, name, kind }) => (
+    cell: ({ id, name, kind, source }) => (
       <Link to={`import/${id}`} className="row-link">
         <b>{name ?? kind}</b>
+        {source && <span className="quiet">{` · ${t('source')} ${source}`}</span>}
       </Link>
     ),
   },

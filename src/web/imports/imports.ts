@@ -9,8 +9,19 @@ import type { Answer } from '../api/types'
 import { showError } from '../ui/Notice'
 import { navigate } from '../ui/route'
 
-/** What an import does with a row. `same`: it already exists. `left-out`: skipped, which is not an error. */
-export const results = ['add', 'change', 'same', 'left-out', 'refused'] as const
+/**
+ * What an import does with a row. `same`: it already exists. `left-out`: skipped, which is not an error. Only the run
+ * of an import source has `missing` and `remove`.
+ */
+export const results = [
+  'add',
+  'change',
+  'missing',
+  'remove',
+  'same',
+  'left-out',
+  'refused',
+] as const
 export type Result = (typeof results)[number]
 
 export type Import = Answer<'GET', '/api/v1/imports/{id}'>

@@ -12,6 +12,7 @@ export const columns = {
   role: { title: 'role', width: 'minmax(40px, 100px)', isNumber: false },
   tenant: { title: 'tenant', width: 'minmax(40px, 100px)', isNumber: false },
   status: { title: 'networkStatus', width: 'minmax(40px, 84px)', isNumber: false },
+  source: { title: 'source', width: 'minmax(40px, 110px)', isNumber: false },
   place: { title: 'place', width: 'minmax(40px, 70px)', isNumber: false },
   tags: { title: 'tags', width: 'minmax(40px, 130px)', isNumber: false },
 } as const satisfies { [name: string]: { title: TextKey; width: string; isNumber: boolean } }
@@ -27,6 +28,7 @@ const hasValue: { readonly [Name in Column]: (network: Network) => boolean } = {
   tenant: ({ labels }) => Boolean(labels.tenant),
   // A column in which every network is active says nothing.
   status: ({ labels }) => (labels.status ?? 'active') !== 'active',
+  source: ({ source }) => source !== null,
   place: ({ place }) => Boolean(place),
   tags: ({ tags }) => plainTags(tags).length > 0,
 }

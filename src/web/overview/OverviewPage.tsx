@@ -18,6 +18,7 @@ import { countOf, useConflicts, useExpiringSoon, useNearlyFullNetworks } from '.
 import { NearlyFull } from './NearlyFull'
 import { RecentChanges } from './RecentChanges'
 import { SeenByScans, unsettledIn } from './SeenByScans'
+import { StoppedSources, useStoppedSources } from './StoppedSources'
 import { TroubledScopes } from './TroubledScopes'
 import { Troubles } from './Troubles'
 
@@ -34,6 +35,7 @@ export function OverviewPage(): ReactNode {
   const unsettled = useSeenCounts()?.filter(counts => unsettledIn(counts) > 0)
   const hasNetworks = useTreePart({ limit: 1 })?.byId.size !== 0
   const noNetworks = useSession()?.confined ? 'noNetworkAccess' : 'noNetworks'
+  const stoppedSources = useStoppedSources()
   const status = useStatus()
   // Wait for all responses but the status, which a sick cluster gives late or never, so the summary does not change while it is being read.
   if (!scopes || !nearlyFullNetworks || !conflicts || !leases || !reservations || !unsettled)
@@ -54,6 +56,7 @@ export function OverviewPage(): ReactNode {
     { sectionId: 'full', n: nearlyFullNetworks.length, text: 'networksNearlyFull' },
     { sectionId: 'leases', n: countOf(leases), text: 'leasesExpireSoon' },
     { sectionId: 'conflicts', n: countOf(conflicts), text: 'addressesInConflict' },
+    { sectionId: 'sources', n: stoppedSources.length, text: 'sourcesStopped' },
     {
       sectionId: 'seen',
       n: unsettled.reduce((sum, each) => sum + unsettledIn(each), 0),
@@ -69,7 +72,7 @@ export function OverviewPage(): ReactNode {
       />
       <Notifications />
       <div className="columns">
-        {[attention, scopes, conflicts.rows, nearlyFullNetworks, unsettled].some(
+        {[attention, scopes, conflicts.rows, nearlyFullNetworks, unsettled, stoppedSources].some(
           list => list.length > 0,
         ) && (
           <div>
@@ -77,6 +80,7 @@ export function OverviewPage(): ReactNode {
             {scopes.length > 0 && <TroubledScopes scopes={scopes} />}
             {hasOutage && clusterList}
             {conflicts.rows.length > 0 && <Conflicts found={conflicts} />}
+            {stoppedSources.length > 0 && <StoppedSources sources={stoppedSources} />}
             {unsettled.length > 0 && <SeenByScans networks={unsettled} />}
             {nearlyFullNetworks.length > 0 && <NearlyFull filling={nearlyFullNetworks} />}
           </div>

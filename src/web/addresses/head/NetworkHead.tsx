@@ -12,6 +12,7 @@ import { LabelText } from '../../networks/LabelText'
 import { plainTags, statusText } from '../../networks/labels'
 import { ancestorsOf, type TreeNode } from '../../networks/tree/tree'
 import { HolderSection } from '../../parts/Holders'
+import { SourceText } from '../../parts/SourceMark'
 import { Icon } from '../../ui/Icon'
 import { t } from '../../ui/i18n'
 import { Link } from '../../ui/Link'
@@ -48,6 +49,8 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
     inherited,
     place: networkLocation,
     tags,
+    source,
+    missingSince,
   } = branch.network
   const { data: details } = useNetworkDetails(branch.network.id)
   const isAdmin = useSession()?.user?.role === 'admin'
@@ -94,6 +97,9 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
           {(labels.status ?? 'active') === 'active' ? null : statusText(labels.status)}
         </HeadFact>
         <HeadFact name={t('tags')}>{plainTags(tags).join(', ')}</HeadFact>
+        <HeadFact name={t('source')}>
+          {source && <SourceText source={source} missingSince={missingSince} />}
+        </HeadFact>
         {children}
         <EditNetwork network={branch.network} />
         <CopyNetwork network={branch.network} />

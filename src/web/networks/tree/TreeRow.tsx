@@ -4,6 +4,7 @@ import { memo, type ReactNode } from 'react'
 import { useMay, useMayManageAll } from '../../api/rights'
 import { SelectBox } from '../../bulk/SelectBox'
 import { ScopeMark } from '../../dhcp/ScopeMark'
+import { MissingMark } from '../../parts/SourceMark'
 import { Icon } from '../../ui/Icon'
 import { formatCount, t } from '../../ui/i18n'
 import { Link } from '../../ui/Link'
@@ -111,7 +112,7 @@ function NetworkCells(props: Props & { readonly row: Row & { kind: 'network' } }
   const indent = depth * (isPhone ? INDENT.phone : INDENT.wide)
   const name = (
     <span className={isPhone ? 'cut quiet small' : 'cut'} title={network.name}>
-      {network.name}
+      <MissingMark source={network.source} missingSince={network.missingSince} /> {network.name}
     </span>
   )
   // The mark stands apart from the name, which needs all of its room.
@@ -199,6 +200,8 @@ function cellOf(column: Column, branch: TreeNode): ReactNode {
       )
     case 'status':
       return statusText(network.labels.status)
+    case 'source':
+      return network.source
     case 'tags':
       return plainTags(network.tags).join(', ')
   }

@@ -24,6 +24,9 @@ export type Network = Block & {
   /** The network's location, unless it only repeats the name of its site. */
   readonly place: string | null
   readonly tags: readonly string[]
+  /** The import source that owns it, and since when that source has not listed it. */
+  readonly source: string | null
+  readonly missingSince: string | null
   /** Hours that a released address is held before someone else can get it. */
   readonly hold: number
   readonly used: number
@@ -118,6 +121,8 @@ export function readNetwork(row: NetworkInTree): Network {
     inherited,
     place: repeatsSite ? null : place,
     tags,
+    source: row.source ?? null,
+    missingSince: row.missing_since ?? null,
     hold: row.hold_hours ?? 0,
     used,
     reserved,

@@ -1,0 +1,40 @@
+import type { ReactNode } from 'react'
+import { refreshWhen } from '../api/refresh-rules'
+import type { Answer } from '../api/types'
+import { liveQueryKey, useData } from '../parts/useData'
+import { useTruncated } from '../parts/useTruncated'
+import { exactTime, formatRelativeTime, t } from '../ui/i18n'
+
+const SHOWN_MAX = 6
+
+type Source = Answer<'GET', '/api/v1/sources'>[number]
+
+const sourcesKey = liveQueryKey('sources')
+// A source becomes overdue with time, and the alert that follows is a change.
+refreshWhen(sourcesKey, () => 'soon')
+
+/** The import sources that have not run within their expected interval. An older node reports none. */
+export function useStoppedSources(): readonly Source[] {
+  const sources = useData(sourcesKey, { path: '/api/v1/sources' })
+  return sources?.filter(({ overdue }) => overdue) ?? []
+}
+
+export function StoppedSources({ sources }: { readonly sources: readonly Source[] }): ReactNode {
+  const [shown, showAllButton] = useTruncated(sources, SHOWN_MAX)
+  return (
+    <section id="sources">
+      <h2>{t('sourcesStoppedTitle')}</h2>
+      <ul>
+        {shown.map(({ name, last_run_at: lastRunAt }) => (
+          <li key={name}>
+            <span className="cut grow">{name}</span>
+            <span className="soon-word" title={exactTime(lastRunAt)}>
+              {t('sourceLastRan', { when: formatRelativeTime(lastRunAt) })}
+            </span>
+          </li>
+        ))}
+      </ul>
+      {showAllButton}
+    </section>
+  )
+}
