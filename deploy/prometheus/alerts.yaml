@@ -174,6 +174,13 @@ groups:
         annotations:
           summary: The mail server does not accept alert mails; the leader's log says why
           runbook: docs/operate/troubleshooting.md#other-alerts
+      - alert: IpamSourceStopped
+        expr: max by (job) (ipam_sources_overdue{job="ipam"}) > 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: An import source has stopped running; see ipam source list
+          runbook: docs/operate/troubleshooting.md#other-alerts
       - alert: IpamDnsCutOff
         expr: ipam_dns_cut_off{job="ipam"} == 1
         for: 5m

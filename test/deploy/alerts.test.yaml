@@ -209,6 +209,21 @@ tests:
               summary: The mail server does not accept alert mails; the leader's log says why
               runbook: docs/operate/troubleshooting.md#other-alerts
 
+  - name: Two nodes report the same stopped import source
+    interval: 1m
+    input_series:
+      - { series: 'ipam_sources_overdue{job="ipam", instance="a"}', values: "0x10 1x10" }
+      - { series: 'ipam_sources_overdue{job="ipam", instance="b"}', values: "0x10 1x10" }
+    alert_rule_test:
+      - { eval_time: 12m, alertname: IpamSourceStopped }
+      - eval_time: 18m
+        alertname: IpamSourceStopped
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: ipam }
+            exp_annotations:
+              summary: An import source has stopped running; see ipam source list
+              runbook: docs/operate/troubleshooting.md#other-alerts
+
   - name: DNS is cut off for a moment, then for long
     interval: 1m
     input_series:
