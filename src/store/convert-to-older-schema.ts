@@ -11,13 +11,7 @@ import {
   statePath,
   syncPath,
 } from './directory-layout.js'
-import {
-  lossesOfReverse,
-  migrate,
-  migrateBack,
-  reversesInPlace,
-  schemaOf,
-} from './migrations/index.js'
+import { lossesOfReverse, migrate, migrateBack, schemaOf } from './migrations/index.js'
 import { type Database, emptyWal, withDatabase } from './open.js'
 import { hashState } from './scan/state-hash.js'
 import { assertRoomForCopy, systemDiskSpace } from './snapshot/no-room-error.js'
@@ -26,8 +20,6 @@ import { readState } from './tables/state-row.js'
 
 /** The copy, and its write-ahead log while tables are rewritten. */
 const COPIES = 2
-/** In the worst case, one table fills the copy, and its new version, sort file and journal are each as large. */
-const COPIES_TO_REWRITE_BACKUP = 4
 /** Hashing all history could delay a download by an hour. The trial restore of the backup verifies the rest. */
 const NEWEST_HISTORY: StateSlice = { rows: 1000, before: {} }
 
@@ -81,11 +73,6 @@ export async function convertState(conversion: Conversion): Promise<string> {
   }
   await setCurrentDatabase(directory, path)
   return path
-}
-
-/** The most disk space that a backup's copy and its conversion need together, as a multiple of the state's size. */
-export function copiesToConvertBackup({ schema }: Release): number {
-  return reversesInPlace(schema) ? 1 : COPIES_TO_REWRITE_BACKUP
 }
 
 /** Converts the file in place. @throws a readable error, after which the caller must delete the file */

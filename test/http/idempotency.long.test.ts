@@ -249,6 +249,7 @@ t.test('every write of the OpenAPI document is replayed', async t => {
   })
   await retries.sendTwice({ route: 'deleteSite', method: 'DELETE', path: '/api/v1/sites/suhl' })
   await actOnSightings(retries, answers.createNetwork.id)
+  await forgetSource(retries, answers.runSource)
   for (const [route, method, path] of writesWithoutBody(answers)) {
     if (route === 'ipamDeleteCountry') await releaseAllocations(retries)
     await retries.sendTwice({ route, method, path })
@@ -264,6 +265,16 @@ t.test('every write of the OpenAPI document is replayed', async t => {
   )
   t.same(retries.missing(writes.map(({ operationId }) => operationId)), [])
 })
+
+/** A source exists only once its first run has been applied. */
+async function forgetSource(retries: Retries, run: Answers[string]): Promise<void> {
+  const importPath = `/api/v1/imports/${run.import.id}`
+  await retries.sendTwice({ route: 'applyImport', method: 'POST', path: `${importPath}/apply` })
+  await until('the run has ended', async () => (await retries.read(importPath)).ended_at !== null)
+  const path = `/api/v1/sources/${run.source}`
+  await retries.sendTwice({ route: 'forgetSource', method: 'DELETE', path })
+  await retries.sendTwice({ route: 'deleteImport', method: 'DELETE', path: importPath })
+}
 
 async function actOnSightings(retries: Retries, network: string): Promise<void> {
   const ips = { ignore: '10.0.0.241', accept: '10.0.0.240' }

@@ -16,5 +16,5 @@ DROP TABLE zone_keys;
 ALTER TABLE state DROP COLUMN last_zone_key_id;
 `,
   losses: { 'keys for DNS updates': 'zone_keys' },
-  isInPlace: true,
+  copies: 1,
 }

@@ -10,5 +10,5 @@ CREATE TABLE site_changes (
 export const siteChanges0018Reverse: Reverse = {
   sql: 'DROP TABLE site_changes;',
   losses: { 'former names of sites': 'site_changes WHERE undone_by IS NULL' },
-  isInPlace: true,
+  copies: 1,
 }

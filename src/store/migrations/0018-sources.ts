@@ -47,6 +47,7 @@ DROP INDEX imports_by_source;
 DROP TABLE sources;
 ${COLUMNS.map(([table, column]) => `ALTER TABLE ${table} DROP COLUMN ${column};`).join('\n')}
 `,
+  copies: 2,
   losses: {
     'import sources': 'sources',
     'imports of sources': 'imports WHERE source_name IS NOT NULL',

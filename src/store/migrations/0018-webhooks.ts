@@ -25,5 +25,5 @@ ALTER TABLE webhooks DROP COLUMN format;
     'webhooks with missed or resent events':
       'webhooks WHERE first_missed IS NOT NULL OR resends > 0',
   },
-  isInPlace: true,
+  copies: 1,
 }

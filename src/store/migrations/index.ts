@@ -127,9 +127,13 @@ export function lossesOfReverse(db: Database, schema: number): string[] {
     })
 }
 
-/** Whether the current schema can be converted to an older one, and back again, without extra disk space. */
-export function reversesInPlace(schema: number): boolean {
-  return reversesBetween(SCHEMA_VERSION, schema).every(({ isInPlace }) => isInPlace)
+/** In the worst case, one table fills the copy, and its new version, sort file and journal are each as large. */
+const COPIES_MAX = 4
+
+/** The disk space for a copy and its conversion to an older schema, as a multiple of the state's size. */
+export function copiesToReverse(schema: number): number {
+  const needs = reversesBetween(SCHEMA_VERSION, schema).map(({ copies = COPIES_MAX }) => copies)
+  return Math.max(1, ...needs)
 }
 
 function reversesBetween(newer: number, older: number): Reverse[] {

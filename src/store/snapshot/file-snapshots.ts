@@ -11,8 +11,8 @@ import type {
   SnapshotSink,
   SnapshotSource,
 } from '../../raft/index.js'
-import { copiesToConvertBackup } from '../convert-to-older-schema.js'
 import { type PointStep, setCurrentDatabase, statePath } from '../directory-layout.js'
+import { copiesToReverse } from '../migrations/index.js'
 import { FileSink } from './file-sink.js'
 import { asNoRoomError, assertRoomForCopy, type DiskSpace } from './no-room-error.js'
 import { isSameHeader } from './same-snapshot.js'
@@ -186,7 +186,7 @@ export class FileSnapshots {
     await makeFolder(folder)
     const path = join(folder, `converted-${++this.#conversionCount}.db`)
     try {
-      await this.#copyTo(path, copiesToConvertBackup(release))
+      await this.#copyTo(path, copiesToReverse(release.schema))
       const header = await runSnapshotJob({ type: 'convert', path, release }, this.#closing.signal)
       return new TakenSnapshot(header, path, () => {})
     } catch (error) {

@@ -19,7 +19,9 @@ const history = [
 ]
 const creators = ['created_by', 'updated_by', 'user_id']
 const countries = ['country', 'country_code', 'continent']
+const sources = ['source', 'missing_since']
 const notCarried = new Set([
+  ...sources,
   ...ids,
   ...history,
   ...creators,

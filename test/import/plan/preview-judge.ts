@@ -18,7 +18,8 @@ export function judgeRows(preview: Shown, applied: Shown, fail: Fail): void {
   for (const [name, { about, rows }] of Object.entries({ preview, outcome: applied }))
     for (const result of results) {
       const count = rows.filter(row => row.result === result).length
-      if (about.summary[result] !== count)
+      // Only the run of a source counts `missing` and `remove`.
+      if ((about.summary[result] ?? 0) !== count)
         fail(
           `the summary of the ${name} is wrong`,
           `${about.summary[result]} ${result} for ${count}`,

@@ -71,12 +71,15 @@ for (const release of RELEASES.filter(each => each.isWayBack && each.schema < SC
   })
 }
 
-t.test('only a conversion that rewrites tables needs extra disk space', async t => {
-  const { store, copies } = await heldStore(t, OLDEST_WAY_BACK, 1.5)
-  await t.rejects(store.takeConverted(OLDEST_WAY_BACK), NoRoomError)
-  t.same(copies(), [])
-  await save(t, await store.takeConverted(RELEASE_1_3))
-})
+t.test(
+  'a conversion that rebuilds tables needs more disk space than one that drops columns',
+  async t => {
+    const { store, copies } = await heldStore(t, OLDEST_WAY_BACK, 2.5)
+    await t.rejects(store.takeConverted(OLDEST_WAY_BACK), NoRoomError)
+    t.same(copies(), [])
+    await save(t, await store.takeConverted(RELEASE_1_3))
+  },
+)
 
 t.test('a conversion that would lose data fails, and leaves no file', async t => {
   const { store, path, copies } = await heldStore(t, RELEASE_1_3)
