@@ -65,7 +65,12 @@ const answersDiffer: Reasons = {
 const showsProgress: readonly string[] = ['applyImport', 'undoImport']
 /** Routes whose retry is refused once what they made has been deleted. It is not made again. */
 const goneWhenLate: Reasons = {
-  ...named('the answer is read from the import', ['createImport', 'applyImport', 'undoImport']),
+  ...named('the answer is read from the import', [
+    'createImport',
+    'runSource',
+    'applyImport',
+    'undoImport',
+  ]),
   ...named('the answer holds a secret that was deleted with it', [
     'createShare',
     'createWebhook',
