@@ -39,6 +39,7 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
   'src/client': ['src/client/types', 'src/lib'],
   'src/drivers': ['src/client', 'src/lib'],
   'src/scan': ['src/client', 'src/ledger'],
+  'src/dns-push': ['src/client', 'src/ledger', 'src/lib'],
   'src/cli/local': ['src/cli', 'src/client', 'src/node', 'src/config', 'src/lib'],
   'src/cli': [
     'src/lib',
@@ -47,6 +48,7 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
     'src/client',
     'src/drivers',
     'src/scan',
+    'src/dns-push',
     'src/cli/local',
   ],
   'src/config': ['src/lib'],
