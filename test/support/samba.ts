@@ -2,7 +2,7 @@
 import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
-import { Host } from '../dhcp/host.js'
+import { Host, type Running } from '../dhcp/host.js'
 import { until } from '../system/until.js'
 import { newAuthority, writeCertificates } from './certificates.js'
 
@@ -20,8 +20,11 @@ export function passwordLine(password: string): string {
   return `unicodePwd:: ${Buffer.from(`"${password}"`, 'utf16le').toString('base64')}`
 }
 
-/** It is stopped when the test ends. Only programs that run on `host` can reach it. */
-export async function startSamba(t: Test, parent: string) {
+/**
+ * It is stopped when the test ends. Only programs that run on `host` can reach it.
+ * @param servesDns also runs the internal DNS server, without a forwarder, and the Kerberos KDC
+ */
+export async function startSamba(t: Test, parent: string, { servesDns = false } = {}) {
   const directory = join(parent, 'samba')
   mkdirSync(directory)
   const { cert, key, ca } = writeCertificates(directory, newAuthority('domain')())
@@ -30,21 +33,31 @@ export async function startSamba(t: Test, parent: string) {
   t.teardown(() => host.close())
   await host.run([
     ...['samba-tool', 'domain', 'provision', '--configfile=/dev/null', `--targetdir=${directory}`],
-    ...['--realm=CORP.EXAMPLE', '--domain=CORP', '--server-role=dc', '--dns-backend=NONE'],
+    ...['--realm=CORP.EXAMPLE', '--domain=CORP', '--server-role=dc'],
+    `--dns-backend=${servesDns ? 'SAMBA_INTERNAL' : 'NONE'}`,
     ...['--host-name=dc', '--host-ip=127.0.0.1', `--adminpass=${ADMIN.password}`],
   ])
   const options = [
-    ...['server services=ldap', 'interfaces=127.0.0.1', 'bind interfaces only=yes'],
+    `server services=${servesDns ? 'ldap kdc dns rpc' : 'ldap'}`,
+    ...['interfaces=127.0.0.1', 'bind interfaces only=yes', 'dns forwarder='],
     ...[`tls certfile=${cert}`, `tls keyfile=${key}`, `tls cafile=${ca}`],
     ...[`pid directory=${directory}`, `ncalrpc dir=${directory}/rpc`, `log file=${directory}/log`],
     // By default, a replaced password remains valid for an hour.
     'old password allowed period=0',
   ]
-  host.start([
-    ...['/usr/sbin/samba', '--foreground', '--no-process-group', '--model=single'],
-    `--configfile=${directory}/etc/smb.conf`,
-    ...options.map(option => `--option=${option}`),
-  ])
+  const configuration = `--configfile=${directory}/etc/smb.conf`
+  const launch = (): Running =>
+    host.start([
+      ...['/usr/sbin/samba', '--foreground', '--no-process-group', '--model=single', configuration],
+      ...options.map(option => `--option=${option}`),
+    ])
+  let running = launch()
+  /** Runs samba-tool as the domain's administrator. */
+  const tool = (...words: readonly string[]): Promise<string> =>
+    host.run([
+      ...['samba-tool', ...words, configuration, '--use-kerberos=off'],
+      `--username=Administrator%${ADMIN.password}`,
+    ])
   /** Adds the entries that have no `changetype`. */
   const modify = (...entries: readonly string[]): Promise<string> => {
     const file = join(directory, 'changes.ldif')
@@ -54,6 +67,11 @@ export async function startSamba(t: Test, parent: string) {
       ...['-D', ADMIN.name, '-w', ADMIN.password],
     ])
   }
-  await until('Samba answers', async () => (await modify()) === '')
-  return { host, url: URL, ca, modify }
+  const answers = () => until('Samba answers', async () => (await modify()) === '')
+  const start = async (): Promise<void> => {
+    running = launch()
+    await answers()
+  }
+  await answers()
+  return { host, url: URL, ca, modify, tool, start, kill: () => running.stop() }
 }
