@@ -10,3 +10,4 @@ export {
   type WantedSet,
   type WantedSnapshot,
 } from './record-set.js'
+export { wantedNames } from './wanted.js'

@@ -7,8 +7,7 @@ import {
   type Zone,
   type ZoneView,
 } from '../ledger/index.js'
-import { type Reads, type View, WHOLE_REVISION } from '../service/index.js'
-import { publisherOf } from './history-records.js'
+import { publisherOf, type Reads, type View, WHOLE_REVISION } from '../service/index.js'
 
 /** Names share slots by their hash, which bounds the memory. A clash only costs an answer that was still good. */
 const SLOTS = 1 << 17

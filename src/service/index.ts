@@ -177,7 +177,16 @@ export {
 export { type DhcpReads, supposedReads } from './dhcp/take-over/supposed-reads.js'
 export { previewTakeOver, withoutTheirRanges } from './dhcp/take-over/take-over.js'
 export { type TakenWire, wiresToTakeOver } from './dhcp/take-over/wires.js'
+export { publisherOf, recordOf } from './dns/history-records.js'
 export { LEFT_OUT_SHOWN_MAX, leftOutRecordsOf } from './dns/left-out-records.js'
+export { NameRecords } from './dns/name-records.js'
+export { POSITION_PATTERN, readRecordSetChanges } from './dns/record-set-changes.js'
+export {
+  type NameSets,
+  PAGE_START_PATTERN,
+  RECORD_SET_TYPES,
+  readRecordSetPage,
+} from './dns/record-sets.js'
 export { keyWithSecret, newKeySecret, otherZonesOfKey, standingOfKey } from './dns/zone-keys.js'
 export { cidrOfWord, indexAfterZone, listZones } from './dns/zone-list.js'
 export { type PublishedName, readPublishedNames, readSortedNames } from './dns/zone-names.js'

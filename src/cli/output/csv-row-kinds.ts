@@ -84,6 +84,7 @@ export const ROW_KINDS: Readonly<Record<string, RowKind>> = {
   DnsRecord: {
     always: 'id zone name type data created_at strings ttl revision',
     sometimes: 'allocation_id ip network_id',
+    added: 'chosen_by_client',
   },
   DryRun: {
     always: 'dry_run created changed deleted adopted',

@@ -2561,6 +2561,16 @@ export type Paths = {
       answer: ReadonlyArray<Api.FreeAddresses>
     }
   }
+  '/api/v1/record-set-changes': {
+    GET: {
+      query: {
+        readonly zones: string
+        readonly since?: string | undefined
+        readonly leases?: boolean | undefined
+      }
+      answer: Api.RecordSetChanges
+    }
+  }
   '/api/v1/reservations': {
     POST: {
       body: Api.ReservationRequest
@@ -3206,6 +3216,18 @@ export type Paths = {
         readonly min_revision?: number | undefined
       }
       answer: ReadonlyArray<Api.PublishedName>
+    }
+  }
+  '/api/v1/zones/{name}/record-sets': {
+    GET: {
+      params: {
+        name: string | number
+      }
+      query?: {
+        readonly start?: string | undefined
+        readonly leases?: boolean | undefined
+      }
+      answer: Api.RecordSetPage
     }
   }
   '/api/v1/zones/{name}/records': {

@@ -2417,6 +2417,13 @@ export type MoveStep = {
   readonly range_id?: string | undefined
 }
 
+export type NameSets = {
+  readonly zone: string
+  readonly name: string
+  readonly sets: ReadonlyArray<RecordSet>
+  readonly complete: boolean
+}
+
 export type NamedVlan = {
   readonly id: string
   readonly name: string | null
@@ -3296,6 +3303,7 @@ export type PublishedName = {
   readonly ip: string
   readonly network_id: string
   readonly ttl: number | null
+  readonly chosen_by_client: boolean
 }
 
 export type Quota = {
@@ -3368,6 +3376,27 @@ export type RateLimit = {
   readonly name: string
   readonly limit: number
   readonly period: 'minute' | 'hour'
+}
+
+export type RecordSet = {
+  readonly type: 'A' | 'AAAA' | 'CNAME' | 'PTR'
+  readonly ttl: number
+  readonly values: ReadonlyArray<string>
+}
+
+export type RecordSetChanges = {
+  readonly cluster_uuid: string
+  readonly names: ReadonlyArray<NameSets>
+  readonly zones: ReadonlyArray<string>
+  readonly revision: number
+  readonly position: string
+  readonly state: 'current' | 'more' | 'reset'
+}
+
+export type RecordSetPage = {
+  readonly cluster_uuid: string
+  readonly names: ReadonlyArray<NameSets>
+  readonly next: string | null
 }
 
 export type RelatedAddress = {

@@ -14,8 +14,7 @@ import {
   type ZoneView,
 } from '../../ledger/index.js'
 import { valueAt } from '../../lib/index.js'
-import type { Reads } from '../../service/index.js'
-import { publisherOf, recordOf } from '../history-records.js'
+import { publisherOf, type Reads, recordOf } from '../../service/index.js'
 import type { ResourceRecord } from '../wire.js'
 import type { Difference } from './difference.js'
 

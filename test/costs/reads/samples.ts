@@ -211,6 +211,7 @@ export async function prepareSamples(server: CompanyServer): Promise<Samples> {
     ...same(`A${index * 4096}`, 'value cf_asset'),
     user: 'member',
     zone,
+    zones: zone,
     domain: zone,
     relay: `${four(0)}.1`,
     prefix_length: 30,

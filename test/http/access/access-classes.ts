@@ -274,6 +274,8 @@ const native: Classes = {
     ask('POST zones', { name: 'new-{k}{n}.example' }),
   ),
   listPublishedNames: view('zones/{side}.example/names'),
+  listRecordSets: view('zones/{side}.example/record-sets'),
+  listRecordSetChanges: view('record-set-changes?zones={side}.example'),
   listZoneKeys: view('zones/{side}.example/keys'),
   createZoneKey: makeKey('POST zones/{side}.example/keys', zoneKey),
   deleteZoneKey: manage(

@@ -32,6 +32,7 @@ import { customFieldRoutes } from './custom-fields.js'
 import { dhcpRoutes } from './dhcp/dhcp.js'
 import { dhcpHostRoutes } from './dhcp/dhcp-hosts.js'
 import { dhcpResumeRoutes } from './dhcp/dhcp-resume.js'
+import { recordSetRoutes } from './dns/record-sets.js'
 import { zoneKeyRoutes } from './dns/zone-keys.js'
 import { zoneRecordRoutes } from './dns/zone-records.js'
 import { zoneRoutes } from './dns/zones.js'
@@ -113,6 +114,7 @@ export const mainSurface: Surface = {
     ...vrfRoutes,
     ...zoneRoutes,
     ...zoneRecordRoutes,
+    ...recordSetRoutes,
     ...zoneKeyRoutes,
     ...dhcpRoutes,
     ...dhcpHostRoutes,

@@ -69,6 +69,11 @@ export function isClientNamed(claim: Pick<Allocation, 'details'>): boolean {
   return isDhcpLease(claim) && claim.details?.isNamed !== true
 }
 
+/** Like `isClientNamed`, but also true for a lease that was imported from another DHCP server. */
+export function hasClientsName(claim: Allocation): boolean {
+  return isClientNamed(claim) || isImportedLease(claim)
+}
+
 export function isImportedScope(claim: Allocation): boolean {
   return isImported(claim) && claim.kind !== 'block' && !claim.details?.mac && !claim.expiresMs
 }

@@ -5,6 +5,7 @@ import {
   DATA_TEXT_MAX,
   formatAddress,
   formatSecondary,
+  hasClientsName,
   isReverseName,
   type DnsRecord as RecordRow,
   recordTypes,
@@ -237,5 +238,12 @@ export const PublishedName = view<PublishedRow>('PublishedName', {
   ttl: [
     ttlOrNull("The host's custom field `dns_ttl`, if it counts; null is the zone's."),
     ({ ttl }) => ttl ?? null,
+  ],
+  chosen_by_client: [
+    Type.Boolean({
+      description:
+        'Whether this is the name of a DHCP lease that its client chose, or of an imported lease.',
+    }),
+    ({ allocation }) => hasClientsName(allocation),
   ],
 })

@@ -5,9 +5,9 @@ import {
   type Image,
   type Publisher,
   parseAddress,
-} from '../ledger/index.js'
-import { omitUndefined } from '../lib/index.js'
-import type { ResourceRecord } from './wire.js'
+  type ZoneEntry,
+} from '../../ledger/index.js'
+import { omitUndefined } from '../../lib/index.js'
 
 /** null unless the image is of a live single address that may be published. */
 export function publisherOf(image: Image): Publisher | null {
@@ -24,7 +24,7 @@ export function publisherOf(image: Image): Publisher | null {
   return { vrfId, family, first, kind: 'address', status: 'allocated', hostname, details }
 }
 
-export function recordOf(image: Image): ResourceRecord {
+export function recordOf(image: Image): ZoneEntry {
   const { name, type, data, ttl, strings } = image as unknown as DnsRecord
   return { name, type, data, ...omitUndefined({ ttl, strings }) }
 }
