@@ -1,4 +1,7 @@
 // Publishes ipam's names on another DNS server.
+
+export { RESULTS, type Row } from './compare.js'
+export { pushOnce } from './push-once.js'
 export {
   DoubtfulNamesError,
   keyOf,
@@ -10,4 +13,7 @@ export {
   type WantedSet,
   type WantedSnapshot,
 } from './record-set.js'
+export type { Server } from './server-records.js'
+export type { Identity, PushOptions } from './session.js'
 export { wantedNames } from './wanted.js'
+export { isOutage, watch } from './watch.js'

@@ -22,6 +22,7 @@ import {
 import { commaSeparated, wholeNumber } from '../../parse.js'
 import { requireChange } from '../details.js'
 import { keyCommand, requireNoKeys } from './zone-key.js'
+import { pushCommand } from './zone-push.js'
 
 const PATH = '/api/v1/zones'
 export const ZONE_HELP = 'such as lab.example, or a CIDR for its reverse zone'
@@ -54,7 +55,7 @@ export function zoneCommand(io: ProcessIo): Command {
   const group = new Command('zone')
   for (const make of [addCommand, listCommand, showCommand, setCommand, deleteCommand, keyCommand])
     group.addCommand(make(io))
-  return group
+  return group.addCommand(pushCommand(io))
 }
 
 function newCommand(name: string, description: string): Command {

@@ -1,0 +1,133 @@
+// What ipam publishes and what the state owns in the zones of one run, and whether removals are allowed.
+import { type Facts, hasValues, isResendDue, type OwnedSet } from './compare.js'
+import type { PushState } from './push-state.js'
+import {
+  keyOf,
+  RECORD_TYPES,
+  type RecordType,
+  type WantedSet,
+  type WantedSnapshot,
+} from './record-set.js'
+import { RemovalGuard } from './removal-guard.js'
+
+export class Inventory {
+  readonly #state: PushState
+  readonly #zones: ReadonlySet<string>
+  readonly #holdKey: string
+  readonly #guard: RemovalGuard
+  #wanted = new Map<string, WantedSet>()
+  /** The keys of the state that belong to this run, without those in `#forced`. */
+  readonly #owned = new Set<string>()
+  /** The part of `#owned` that ipam no longer publishes. */
+  readonly #unwanted = new Set<string>()
+  /** The removals that --force has approved. */
+  readonly #forced = new Set<string>()
+
+  /** @throws PushError */
+  constructor(state: PushState, first: WantedSnapshot, force: boolean) {
+    this.#state = state
+    this.#zones = new Set(first.zones)
+    this.#holdKey = [...this.#zones].sort().join(' ')
+    this.#guard = new RemovalGuard(force ? null : (state.holds.get(this.#holdKey) ?? null))
+    if (force) for (const key of state.sets.keys()) this.#forced.add(key)
+    this.replace(first)
+  }
+
+  get ownedCount(): number {
+    return this.#owned.size + this.#forced.size
+  }
+
+  /** Why removals are held back, or null if they are not. */
+  get hold(): string | null {
+    const peak = this.#guard.heldPeak
+    if (peak === null) return null
+    const lost = peak - this.#owned.size + this.#unwanted.size
+    return `ipam no longer publishes ${lost} of ${peak} record sets, which is more than 20%`
+  }
+
+  /** @throws PushError */
+  replace({ clusterId, sets }: WantedSnapshot): void {
+    this.#state.requireCluster(clusterId)
+    this.#wanted = new Map(sets)
+    this.#recount([...this.#state.sets.keys(), ...this.#forced])
+  }
+
+  /** @returns the affected names */
+  change(sets: ReadonlyMap<string, WantedSet | null>): Set<string> {
+    const names = new Set<string>()
+    for (const [key, set] of sets) {
+      const name = (set ?? this.#wanted.get(key))?.name
+      if (name !== undefined) names.add(name)
+      if (set === null) this.#wanted.delete(key)
+      else this.#wanted.set(key, set)
+    }
+    this.#recount(sets.keys())
+    return names
+  }
+
+  /** Must be called after the name's entries in the state have changed. */
+  recountName(name: string): void {
+    this.#recount(RECORD_TYPES.map(type => keyOf({ name, type })))
+  }
+
+  mayRemove(set: OwnedSet): boolean {
+    const key = keyOf(set)
+    // The set may have been published again since its comparison began.
+    return !this.#wanted.has(key) && (this.#guard.heldPeak === null || this.#forced.has(key))
+  }
+
+  factsOf(name: string): Omit<Facts, 'answers'> {
+    const wanted: { [Type in RecordType]?: WantedSet } = {}
+    const owned: { [Type in RecordType]?: OwnedSet } = {}
+    for (const type of RECORD_TYPES) {
+      const key = keyOf({ name, type })
+      const set = this.#wanted.get(key)
+      const entry = this.#entryOf(key)
+      if (set !== undefined) wanted[type] = set
+      if (entry !== undefined) owned[type] = entry
+    }
+    return { wanted, owned }
+  }
+
+  /** @param which `outdated` selects the names whose entries differ from ipam's sets, or must be sent again */
+  names(which: 'all' | 'outdated', nowMs: number): Set<string> {
+    const names = new Set<string>()
+    for (const [key, set] of this.#wanted)
+      if (which === 'all' || isOutdated(this.#entryOf(key), set, nowMs)) names.add(set.name)
+    for (const key of [...this.#unwanted, ...this.#forced]) {
+      const entry = this.#entryOf(key)
+      if (entry !== undefined) names.add(entry.name)
+    }
+    return names
+  }
+
+  /** Entries of other zones are left alone, unless one of this run's zones now publishes the set. */
+  #entryOf(key: string): OwnedSet | undefined {
+    const entry = this.#state.sets.get(key)
+    return entry && (this.#zones.has(entry.zone) || this.#wanted.has(key)) ? entry : undefined
+  }
+
+  #recount(keys: Iterable<string>): void {
+    for (const key of keys) {
+      const isOwned = this.#entryOf(key) !== undefined
+      const isUnwanted = isOwned && !this.#wanted.has(key)
+      if (!isUnwanted) this.#forced.delete(key)
+      const isForced = this.#forced.has(key)
+      setMembership(this.#owned, key, isOwned && !isForced)
+      setMembership(this.#unwanted, key, isUnwanted && !isForced)
+    }
+    this.#guard.judge(this.#owned.size, this.#unwanted.size, performance.now())
+    this.#state.putHold(this.#holdKey, this.#guard.heldPeak)
+  }
+}
+
+function isOutdated(entry: OwnedSet | undefined, set: WantedSet, nowMs: number): boolean {
+  if (entry === undefined || entry.intended !== undefined) return true
+  const isEqual = hasValues(entry, set.values) && entry.ttl === set.ttl && entry.zone === set.zone
+  return !isEqual || isResendDue(entry, nowMs)
+}
+
+function setMembership(keys: Set<string>, key: string, isMember: boolean): void {
+  if (isMember) keys.add(key)
+  else keys.delete(key)
+}

@@ -1,0 +1,72 @@
+// Writes the command's metrics for the textfile collector of Prometheus's node_exporter.
+import { chmod, readFile, rename, writeFile } from 'node:fs/promises'
+import { PushError } from './errors.js'
+
+export type Figures = {
+  readonly conflicts: number
+  readonly pending: number
+  readonly owned: number
+}
+type Values = Figures & { readonly successSeconds: number }
+
+const GAUGES: readonly (readonly [keyof Values, string, string])[] = [
+  [
+    'successSeconds',
+    'ipam_dns_push_last_success_timestamp_seconds',
+    'When the server was last up to date, apart from conflicts. 0 means never.',
+  ],
+  ['conflicts', 'ipam_dns_push_conflicts', 'Record sets that conflict with those of others.'],
+  ['pending', 'ipam_dns_push_pending_sets', 'Record sets that are refused, held back or queued.'],
+  ['owned', 'ipam_dns_push_owned_sets', 'Record sets that the command has written or adopted.'],
+]
+
+/** While nothing else changes, the time of the last success is written this often. */
+const RENEW_SECONDS = 30
+
+export class MetricsFile {
+  private constructor(
+    private readonly path: string,
+    private readonly server: string,
+    private values: Values,
+  ) {}
+
+  /** Keeps the values of an earlier run, so that a run that fails does not hide for how long it has failed. @throws PushError */
+  static async open(path: string, server: string): Promise<MetricsFile> {
+    const text = await readFile(path, 'utf8').catch(() => '')
+    const earlier = GAUGES.map(([field, name]) => [
+      field,
+      Number(new RegExp(`^${name}\\S* (\\d+)$`, 'm').exec(text)?.[1] ?? 0),
+    ])
+    const file = new MetricsFile(path, server, Object.fromEntries(earlier))
+    if (text === '') await file.#write(file.values)
+    return file
+  }
+
+  /** @throws PushError */
+  async update(figures: Figures, isSuccess: boolean, force = false): Promise<void> {
+    const nowSeconds = Math.floor(Date.now() / 1000)
+    const successSeconds = isSuccess ? nowSeconds : this.values.successSeconds
+    const hasChanged = Object.entries(figures).some(
+      ([field, value]) => this.values[field as keyof Figures] !== value,
+    )
+    const isOld = Math.abs(successSeconds - this.values.successSeconds) >= RENEW_SECONDS
+    if (force || hasChanged || isOld) await this.#write({ successSeconds, ...figures })
+  }
+
+  async #write(values: Values): Promise<void> {
+    const text = GAUGES.map(
+      ([field, name, help]) =>
+        `# HELP ${name} ${help}\n# TYPE ${name} gauge\n${name}{server="${this.server}"} ${values[field]}\n`,
+    ).join('')
+    const temporaryPath = `${this.path}.tmp`
+    try {
+      await writeFile(temporaryPath, text)
+      // node_exporter runs as another user.
+      await chmod(temporaryPath, 0o644)
+      await rename(temporaryPath, this.path)
+    } catch (error) {
+      throw new PushError(`cannot write the metrics file: ${(error as Error).message}`)
+    }
+    this.values = values
+  }
+}

@@ -1,0 +1,46 @@
+// Recognises a mass removal, whether it arrives at once or as many small changes.
+
+const SHARE_MAX = 0.2
+const ALWAYS_ALLOWED = 5
+export const WINDOW_MS = 3_600_000
+
+type Sample = { readonly owned: number; timeMs: number }
+
+/**
+ * Compares the sets that would remain with the most that were owned in the last hour. Counting removals instead
+ * would stop a zone whose hosts are merely replaced often.
+ */
+export class RemovalGuard {
+  /** Each has fewer sets than the one before, so the first is the peak. */
+  readonly #samples: Sample[] = []
+  #heldPeak: number | null
+
+  /** @param heldPeak from an earlier run, so that a restart does not end a hold */
+  constructor(heldPeak: number | null) {
+    this.#heldPeak = heldPeak
+  }
+
+  /** null if removals are allowed. A hold does not end by waiting. */
+  get heldPeak(): number | null {
+    return this.#heldPeak
+  }
+
+  /** @param unwanted how many of the `owned` sets ipam no longer publishes */
+  judge(owned: number, unwanted: number, nowMs: number): void {
+    const peak = Math.max(this.#peakWith(owned, nowMs), this.#heldPeak ?? 0)
+    const lost = peak - owned + unwanted
+    const isMassRemoval = unwanted > 0 && lost > ALWAYS_ALLOWED && lost > peak * SHARE_MAX
+    this.#heldPeak = isMassRemoval ? peak : null
+  }
+
+  #peakWith(owned: number, nowMs: number): number {
+    const samples = this.#samples
+    // The previous number was valid until now, however long ago it was reported.
+    const previous = samples.at(-1)
+    if (previous !== undefined) previous.timeMs = nowMs
+    while ((samples.at(-1)?.owned ?? Infinity) <= owned) samples.pop()
+    samples.push({ owned, timeMs: nowMs })
+    while ((samples[0]?.timeMs ?? nowMs) < nowMs - WINDOW_MS) samples.shift()
+    return samples[0]?.owned ?? owned
+  }
+}
