@@ -137,6 +137,7 @@ export const ROW_KINDS: Readonly<Record<string, RowKind>> = {
   },
   PublishedName: {
     always: 'name type data allocation_id ip network_id ttl',
+    added: 'chosen_by_client',
   },
   Range: {
     always: `id network_id vrf first last name description tags custom_fields size used free

@@ -10,6 +10,12 @@ export const UNMEASURED: { readonly [path: string]: string } = {
 /** The work has a fixed upper limit, which the test's companies are too small to reach. */
 const bounded: readonly Exception[] = [
   {
+    reason:
+      "A page tries at most the next 2,000 allocations before it reads the zone's own networks.",
+    allows: 'rows',
+    requests: { '/api/v1/zones/:name/record-sets': 'start' },
+  },
+  {
     reason: 'Networks are read in batches of fixed size, one for each VRF.',
     allows: 'rows',
     caller: 'admin',

@@ -127,6 +127,7 @@ export async function prepareSamples(server: CompanyServer): Promise<Samples> {
     assigned_to: 'auditors',
   })
   const change = await first('/api/core/object-changes/?limit=1')
+  const { position } = await server.ask('GET', `/api/v1/record-set-changes?zones=${zone}`)
   const paths = {
     ...others,
     ...same(host.ip, '/api/ips /api/v1/addresses'),
@@ -212,6 +213,8 @@ export async function prepareSamples(server: CompanyServer): Promise<Samples> {
     user: 'member',
     zone,
     zones: zone,
+    '/api/v1/zones/:name/record-sets?start': 'hosts-0',
+    '/api/v1/record-set-changes?since': position,
     domain: zone,
     relay: `${four(0)}.1`,
     prefix_length: 30,

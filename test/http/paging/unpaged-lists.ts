@@ -14,6 +14,8 @@ const reasons: { readonly [reason: string]: string } = {
     '/ip-pools/{name} /rtrd-pools/{name} /sites/{name}',
   'It is a document or a report, which is only of use as a whole and from one revision.':
     '/export /dhcp/take-over /networks/{id}/dhcp/take-over /networks/labels',
+  'It is a step in copying a zone. Each response is limited, may repeat names, and says in its body where to continue.':
+    '/zones/{name}/record-sets /record-set-changes',
 }
 
 export const unpagedLists: readonly string[] = Object.values(reasons).flatMap(paths =>
