@@ -61,6 +61,7 @@ const MODES: { readonly [command: string]: readonly Mode[] } = {
   login: [flagMode('token', only('user', 'days'))],
   'range list': [networkId],
   serve: [flagMode('listen', only('port'))],
+  'zone push': [flagMode('dry-run', only('metrics-file'))],
 }
 
 export function warnOfIgnoredOptions(command: Command, { stderr }: ProcessIo): void {

@@ -159,7 +159,7 @@ function confirmed(entry: OwnedSet, answer: Answer): OwnedSet {
   return { ...settled(entry), values: answer.values, ttl: answer.ttl }
 }
 
-export function settled({ intended: _, ...entry }: OwnedSet): OwnedSet {
+function settled({ intended: _, ...entry }: OwnedSet): OwnedSet {
   return entry
 }
 

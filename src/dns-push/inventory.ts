@@ -91,9 +91,10 @@ export class Inventory {
 
   /** @param which `outdated` selects the names whose entries differ from ipam's sets, or must be sent again */
   names(which: 'all' | 'outdated', nowMs: number): Set<string> {
-    const names = new Set<string>()
-    for (const [key, set] of this.#wanted)
-      if (which === 'all' || isOutdated(this.#entryOf(key), set, nowMs)) names.add(set.name)
+    const sets = [...this.#wanted.values()].filter(
+      set => which === 'all' || isOutdated(this.#entryOf(keyOf(set)), set, nowMs),
+    )
+    const names = new Set(alternatingZones(sets).map(set => set.name))
     for (const key of [...this.#unwanted, ...this.#forced]) {
       const entry = this.#entryOf(key)
       if (entry !== undefined) names.add(entry.name)
@@ -125,6 +126,18 @@ function isOutdated(entry: OwnedSet | undefined, set: WantedSet, nowMs: number):
   if (entry === undefined || entry.intended !== undefined) return true
   const isEqual = hasValues(entry, set.values) && entry.ttl === set.ttl && entry.zone === set.zone
   return !isEqual || isResendDue(entry, nowMs)
+}
+
+/** BIND applies the updates of one zone one after another, but those of different zones at the same time. */
+function alternatingZones(sets: readonly WantedSet[]): WantedSet[] {
+  const counts = new Map<string, number>()
+  const ranked = sets.map(set => {
+    const rank = counts.get(set.zone) ?? 0
+    counts.set(set.zone, rank + 1)
+    return { set, rank }
+  })
+  const progress = ({ set, rank }: (typeof ranked)[number]) => rank / (counts.get(set.zone) ?? 1)
+  return ranked.sort((left, right) => progress(left) - progress(right)).map(({ set }) => set)
 }
 
 function setMembership(keys: Set<string>, key: string, isMember: boolean): void {

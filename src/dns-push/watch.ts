@@ -8,7 +8,7 @@ import { DoubtfulNamesError } from './record-set.js'
 import { type PushOptions, type Session, withSession } from './session.js'
 
 const TICK_MS = 500
-const RETRY_MS = 2000
+const RETRY_MS = 1000
 /** How often the state is searched for sets that must be sent again. */
 const RESEND_CHECK_MS = 3_600_000
 
@@ -99,7 +99,7 @@ class Watcher {
         // What is queued may be out of date by now.
         pusher.pause()
         this.#note('ipam', `${(error as Error).message}; trying again`)
-        await this.#wait(TICK_MS)
+        await this.#wait(RETRY_MS)
       }
     }
   }

@@ -69,6 +69,7 @@ export const COMMANDS: { readonly [command: string]: readonly string[] } = {
   'webhook delete': ['webhook-1'],
   'zone delete': ['empty.example'],
   'zone key delete': ['lab.example certs'],
+  'zone push': ['lab.example --to DNS_SERVER --state DIR/pushed'],
 }
 
 /** These store their plan for `import --apply`, which takes one revision per part. They must write nothing else. */

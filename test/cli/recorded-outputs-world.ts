@@ -10,6 +10,7 @@ import { ImportJob } from '../../src/effects/index.js'
 import { makeAuthority } from '../../src/lib/index.js'
 import { systemClock } from '../../src/raft/index.js'
 import { openDatabase } from '../../src/store/open.js'
+import { startQueryServer } from '../dns-push/query-server.js'
 import { lease } from '../http/dhcp/dhcp-leases.js'
 import { Harness, type Reply } from '../http/harness.js'
 import { PASSWORD, startOffice } from '../http/subnet/office.js'
@@ -19,7 +20,7 @@ import { compacted } from './recorded-outputs-compare.js'
 import type { Result } from './recorded-outputs-file.js'
 
 export type World = {
-  /** `DIR` in a word stands for the world's directory, `INVITATION` for the id last printed. */
+  /** `DIR` in a word stands for the world's directory, `INVITATION` for the id last printed, `DNS_SERVER` for an empty DNS server. */
   readonly run: (words: readonly string[]) => Promise<Result & { readonly err: string }>
   readonly happen: (event: string) => Promise<void>
   readonly directory: string
@@ -114,6 +115,7 @@ export async function startWorld(t: Test): Promise<World> {
       await scan([6, 7, 8, 9])
     },
   }
+  const dnsServer = await startQueryServer(t)
   let invitation = ''
   return {
     directory,
@@ -121,7 +123,10 @@ export async function startWorld(t: Test): Promise<World> {
     call: (method, path, body) => office.callWithToken(token, method, path, body),
     run: async words => {
       const args = words.map(word =>
-        word.replace('DIR', directory).replace('INVITATION', invitation),
+        word
+          .replace('DIR', directory)
+          .replace('INVITATION', invitation)
+          .replace('DNS_SERVER', dnsServer.label),
       )
       const { code, out, err } = await runLine(args, environment)
       invitation = out.match(INVITATION_IDS)?.at(-1) ?? invitation
