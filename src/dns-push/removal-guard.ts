@@ -27,7 +27,9 @@ export class RemovalGuard {
 
   /** @param unwanted how many of the `owned` sets ipam no longer publishes */
   judge(owned: number, unwanted: number, nowMs: number): void {
-    const peak = Math.max(this.#peakWith(owned, nowMs), this.#heldPeak ?? 0)
+    if (this.#samples.length === 0) this.#peakWith(owned, nowMs)
+    // During a rename, the old and the new name are both owned for a moment, which must not count as a peak.
+    const peak = Math.max(this.#peakWith(owned - unwanted, nowMs), owned, this.#heldPeak ?? 0)
     const lost = peak - owned + unwanted
     const isMassRemoval = unwanted > 0 && lost > ALWAYS_ALLOWED && lost > peak * SHARE_MAX
     this.#heldPeak = isMassRemoval ? peak : null
