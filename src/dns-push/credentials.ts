@@ -23,10 +23,12 @@ export async function keyCredentials(
   // If nsupdate cannot use the key, it only complains, and then sends its updates unsigned.
   const { isSuccess, err } = await runProgram('nsupdate', args, launch, signal)
   // The complaint is not shown, because it may quote the secret.
-  if (!isSuccess || /could not (read|create) key/.test(err))
+  if (/could not (read|create) key/.test(err))
     throw new PushError(
       `nsupdate cannot use the key file ${keyFile}. It must hold one key statement, as tsig-keygen prints it`,
     )
+  if (!isSuccess)
+    throw new PushError(`nsupdate fails at its start; run nsupdate -k ${keyFile} to see why`)
   return { args, launch }
 }
 
