@@ -86,6 +86,20 @@ t.test('names that clients chose are marked, and wanted only on request', async 
   )
 })
 
+t.test(
+  'a name that another DHCP server registered for its client is wanted only on request',
+  async t => {
+    const { follow } = await startZones(t, [
+      record('guest', 'A', '10.9.9.9'),
+      record('guest', 'DHCID', Buffer.alloc(35, 1).toString('base64')),
+    ])
+    t.strictSame(linesOf((await follow(false).readAll(signal)).sets), [])
+    t.strictSame(linesOf((await follow(true).readAll(signal)).sets), [
+      'guest.corp.example A 60 10.9.9.9',
+    ])
+  },
+)
+
 t.test('a read of many pages is exact although hosts change before every request', async t => {
   const hosts = Array.from({ length: 1100 }, (_, n) =>
     allocate(3, { count: 1 }, { hostname: `h${n}` }),

@@ -1,5 +1,6 @@
 // Reads the address, PTR and CNAME record sets of a zone as the DNS server answers them, for a client that copies them
 // to another server. Such a client deletes what is missing, so a caller gets either the whole zone or a refusal.
+import { isDhcpMarker } from '../../import/index.js'
 import {
   type Allocation,
   cidrsOfZone,
@@ -112,7 +113,9 @@ export function setsAt(reads: Reads, zone: Zone, name: string, leases: boolean):
     reads.zones().longestFor(name)?.id === zone.id && reader.delegationAbove(name).length === 0
   const records = isOwn ? reader.recordsAt(name) : []
   const isDelegated = name !== zone.name && records.some(({ type }) => type === 'NS')
-  const sets = isDelegated ? [] : groupByType(records, zone)
+  // Another DHCP server may register its clients' names here by dynamic update.
+  const isLeftOut = !leases && records.some(isDhcpMarker)
+  const sets = isDelegated || isLeftOut ? [] : groupByType(records, zone)
   return { zone: zone.name, name, sets, isComplete: reader.isComplete }
 }
 

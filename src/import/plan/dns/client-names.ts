@@ -22,7 +22,9 @@ const TXT_MARKER = /^"?[0-3][\da-f]{33}"?$/
 
 const isMarker = (type: string, text: string): boolean =>
   type === 'DHCID' || (type === 'TXT' && TXT_MARKER.test(text))
-const isStoredMarker = ({ type, data }: DnsRecord): boolean => isMarker(type, data)
+/** Whether a DHCP server wrote the record to mark the name beside it as a client's. */
+export const isDhcpMarker = ({ type, data }: Pick<DnsRecord, 'type' | 'data'>): boolean =>
+  isMarker(type, data)
 const isMarkerRow = ({ recordType, data, strings }: RecordItem): boolean =>
   isMarker(recordType, strings ?? data)
 
@@ -63,13 +65,13 @@ export class ClientNames {
   }
 
   isMarked(name: string): boolean {
-    return this.#markedInFile.has(name) || this.#recordsNamed(name).some(isStoredMarker)
+    return this.#markedInFile.has(name) || this.#recordsNamed(name).some(isDhcpMarker)
   }
 
   /** Whether the old server wrote the address's PTR to this name. */
   isClientPtr({ vrf, address }: Spot, name: string): boolean {
     const ptrName = ptrNameOf({ family: 4, first: address })
-    const hasOwnMarker = this.records.at(vrf, address).some(isStoredMarker)
+    const hasOwnMarker = this.records.at(vrf, address).some(isDhcpMarker)
     return hasOwnMarker || this.#markedInFile.has(ptrName) || this.isMarked(name)
   }
 
@@ -98,10 +100,10 @@ export class ClientNames {
   /** Likewise for one name. @param hasPtr the file has its PTR */
   *forget(parsed: ItemRow, spot: Spot, name: string, hasPtr = false): Generator<PlannedRow> {
     const isSettled = hasPtr || this.#hasSeenPtr(spot, name)
-    const markers = isSettled ? this.#recordsNamed(name).filter(isStoredMarker) : []
+    const markers = isSettled ? this.#recordsNamed(name).filter(isDhcpMarker) : []
     const ofAddress = this.records
       .at(spot.vrf, spot.address)
-      .filter(one => one.name === name || one.data === name || isStoredMarker(one))
+      .filter(one => one.name === name || one.data === name || isDhcpMarker(one))
     yield* this.records.delete(parsed, [...ofAddress, ...markers], DELETED)
   }
 
