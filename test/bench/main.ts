@@ -12,6 +12,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['dns', () => import('./dns.js')],
   ['dns-updates', () => import('./dns-updates.js')],
   ['dns-once', () => import('./dns-once.js')],
+  ['dns-push', () => import('./dns-push.js')],
   ['etcd', () => import('./bench.js')],
   ['export', () => import('./export.js')],
   ['lists', () => import('./lists.js')],
