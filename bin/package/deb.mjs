@@ -117,6 +117,7 @@ function writeControl(image, architecture) {
     'Installed-Size': files.reduce((sum, path) => sum + sizeKib(path), 0),
     Depends: `${libraryDependencies(binaries, dirname(image))}, passwd`,
     Recommends: 'fping, iproute2',
+    Suggests: 'bind9-dnsutils, krb5-user',
     Section: 'net',
     Priority: 'optional',
     Description: readFileSync(join(source, 'description'), 'utf8').trim().replaceAll('\n', '\n '),

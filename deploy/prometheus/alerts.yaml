@@ -234,3 +234,18 @@ groups:
         annotations:
           summary: "Every probed address of the DHCP scope {{ $labels.network }} answers; look for proxy ARP or a firewall that answers pings, or use ipam dhcp set --no-ping-check"
           runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
+      # `ipam zone push --metrics-file` writes these metrics for node_exporter, so they have that program's job.
+      - alert: IpamDnsPushFailing
+        expr: time() - ipam_dns_push_last_success_timestamp_seconds > 600
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "Host names do not reach the DNS server {{ $labels.server }}; see journalctl -u ipam-dns-push"
+          runbook: docs/operate/troubleshooting.md#names-do-not-reach-another-dns-server
+      - alert: IpamDnsPushConflicts
+        expr: ipam_dns_push_conflicts > 0
+        for: 1h
+        labels: { severity: ticket }
+        annotations:
+          summary: "The DNS server {{ $labels.server }} has other records for names that ipam publishes"
+          runbook: docs/operate/troubleshooting.md#names-do-not-reach-another-dns-server

@@ -415,3 +415,28 @@ tests:
             exp_annotations:
               summary: An entry has waited 30s for node 4; check its disk and its link to the leader
               runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
+
+  # The push to dc1 stops after ten minutes. The push to dc2 works, but a conflict remains.
+  - interval: 1m
+    input_series:
+      - { series: 'ipam_dns_push_last_success_timestamp_seconds{job="node", server="dc1"}', values: "0+60x10 600x60" }
+      - { series: 'ipam_dns_push_last_success_timestamp_seconds{job="node", server="dc2"}', values: "0+60x70" }
+      - { series: 'ipam_dns_push_conflicts{job="node", server="dc1"}', values: "1x5 0x65" }
+      - { series: 'ipam_dns_push_conflicts{job="node", server="dc2"}', values: "1x70" }
+    alert_rule_test:
+      - { eval_time: 24m, alertname: IpamDnsPushFailing }
+      - eval_time: 27m
+        alertname: IpamDnsPushFailing
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: node, server: dc1 }
+            exp_annotations:
+              summary: Host names do not reach the DNS server dc1; see journalctl -u ipam-dns-push
+              runbook: docs/operate/troubleshooting.md#names-do-not-reach-another-dns-server
+      - { eval_time: 59m, alertname: IpamDnsPushConflicts }
+      - eval_time: 62m
+        alertname: IpamDnsPushConflicts
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: node, server: dc2 }
+            exp_annotations:
+              summary: The DNS server dc2 has other records for names that ipam publishes
+              runbook: docs/operate/troubleshooting.md#names-do-not-reach-another-dns-server

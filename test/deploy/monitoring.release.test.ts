@@ -115,7 +115,8 @@ t.test(
       const names = new Set(pages.flatMap(({ body }) => String(body).match(/^\w+/gm) ?? []))
       return names.has('ipam_failures_tolerated') && names
     })
-    for (const { expr } of rules)
+    // No node has the metrics of `ipam zone push`. The tests of that command check them.
+    for (const { expr } of rules.filter(rule => !rule.expr.includes('ipam_dns_push_')))
       for (const name of metricsIn(expr)) t.ok(name === 'up' || exposed.has(name), name)
 
     for (const expr of dashboardQueries) {

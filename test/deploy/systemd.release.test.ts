@@ -88,11 +88,25 @@ t.test(
   },
 )
 
+t.test('the DNS push runs as the manual describes', { skip: skipReason() }, async t => {
+  const { outputLines, errorOutput } = await boot(t, 'systemd-dns-push.sh')
+  const expected = [
+    'verified: 0',
+    'pushed: 10.1.0.1, web-1.corp.example.',
+    'others can read: metrics.prom',
+    'run once with --force: 0',
+    'started again: 10.1.0.2',
+    'stopped: success',
+  ]
+  t.same(outputLines, expected, { errorOutput })
+})
+
 t.test(
   'the units are hardened',
   { skip: spawnSync('systemd-analyze', ['--version']).status === 0 ? false : 'no systemd' },
   async t => {
-    for (const unit of ['ipam.service', 'ipam-backup.service', 'ipam-scan.service']) {
+    for (const name of ['ipam', 'ipam-backup', 'ipam-scan', 'ipam-dns-push']) {
+      const unit = `${name}.service`
       const args = ['security', '--offline=true', '--threshold=20', join(units, unit)]
       const { status, stdout } = spawnSync('systemd-analyze', args, { encoding: 'utf8' })
       t.equal(status, 0, stdout.split('\n').at(-2) ?? unit)
