@@ -9,7 +9,7 @@ export type Figures = {
 }
 type Values = Figures & { readonly successSeconds: number }
 
-const GAUGES: readonly (readonly [keyof Values, string, string])[] = [
+export const PUSH_GAUGES: readonly (readonly [keyof Values, string, string])[] = [
   [
     'successSeconds',
     'ipam_dns_push_last_success_timestamp_seconds',
@@ -33,7 +33,7 @@ export class MetricsFile {
   /** Keeps the values of an earlier run, so that a run that fails does not hide for how long it has failed. @throws PushError */
   static async open(path: string, server: string): Promise<MetricsFile> {
     const text = await readFile(path, 'utf8').catch(() => '')
-    const earlier = GAUGES.map(([field, name]) => [
+    const earlier = PUSH_GAUGES.map(([field, name]) => [
       field,
       Number(new RegExp(`^${name}\\S* (\\d+)$`, 'm').exec(text)?.[1] ?? 0),
     ])
@@ -54,7 +54,7 @@ export class MetricsFile {
   }
 
   async #write(values: Values): Promise<void> {
-    const text = GAUGES.map(
+    const text = PUSH_GAUGES.map(
       ([field, name, help]) =>
         `# HELP ${name} ${help}\n# TYPE ${name} gauge\n${name}{server="${this.server}"} ${values[field]}\n`,
     ).join('')

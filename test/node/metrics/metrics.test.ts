@@ -5,6 +5,7 @@ import type { Registry } from 'prom-client'
 import { DhcpServer } from '../../../src/dhcp/index.js'
 import { Probes } from '../../../src/dhcp/probing/probes.js'
 import { DnsServer } from '../../../src/dns/index.js'
+import { PUSH_GAUGES } from '../../../src/dns-push/metrics-file.js'
 import { HttpMetrics } from '../../../src/http/metrics.js'
 import { comparisonMetrics } from '../../../src/node/health/divergence-monitor.js'
 import {
@@ -188,7 +189,7 @@ t.test('every metric in the manual exists, and every metric has a help text', as
     { log: silentLog, registry },
   )
   const metrics = [...registry.getMetricsAsArray(), ...registry.slicedGauges]
-  const names = metrics.map(({ name }) => name)
+  const names = [...metrics.map(({ name }) => name), ...PUSH_GAUGES.map(([, name]) => name)]
   for (const { name, help } of metrics) t.match(help, /\w+ \w+/, name)
   const pages = ['docs/operate/monitoring.md', 'docs/reference/metrics.md']
   const lines = pages.flatMap(page => readFileSync(page, 'utf8').split('\n'))
