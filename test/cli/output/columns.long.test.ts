@@ -116,7 +116,7 @@ t.test('what 1.3.0 added to a row moves no older column of a later row', async t
   await cli('record add a.test zz TXT hello')
   t.equal(
     await header('record list a.test --all --sort name'),
-    'name,type,data,allocation_id,ip,network_id,id,zone,created_at,ttl,strings,revision',
+    'name,type,data,allocation_id,ip,network_id,id,zone,created_at,ttl,strings,revision,chosen_by_client',
   )
 })
 

@@ -272,9 +272,12 @@ t.test('a watch ends when its user is deactivated or logs out', async t => {
 
 // `reads`: the route accepts a read consistency level. `direct`: it concerns only this node.
 t.test('every GET route that needs a token declares `reads` or `direct`', async t => {
+  // These always read with a quorum, so they offer no weaker level. test/dns-push/wanted.long.test.ts checks that.
+  const alwaysLinearizable = ['listRecordSets', 'listRecordSetChanges']
   for (const surface of [mainSurface, poolsSurface, subnetSurface])
     for (const route of surface.routes) {
       if (route.permission === 'open' || route.method !== 'GET') continue
+      if (alwaysLinearizable.includes(route.id)) continue
       t.ok(route.reads || route.direct, `${route.method} ${route.paths[0]}`)
     }
 })
