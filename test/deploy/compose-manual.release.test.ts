@@ -22,7 +22,7 @@ t.test('upgrade, backup, rollback and restore', { skip, timeout }, async t => {
   await operator.run('docker compose stop node3')
   await t.rejects(operator.run('./update-nodes'), /node1 was not updated, because node3 is not/)
   t.match(await operator.run('./update-nodes node3'), 'node3 is ready', 'the old .env still works')
-  await operator.follow('docker build')
+  await operator.follow('docker tag')
   await upgradeAndReturn(t, operator)
 })
 

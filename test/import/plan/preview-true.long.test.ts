@@ -85,10 +85,12 @@ function checkCoverage(t: Test, done: readonly Case[]): void {
   // The fixed imports must not hide that the drawn ones have stopped reaching something.
   const drawn = done.filter(one => one.file !== DIRECTED_FILE)
   groups.set('drawn imports', drawn)
+  // Only the run of a source has the other two results, and test/import/plan/sources checks them.
+  const expected = results.filter(result => result !== 'missing' && result !== 'remove')
   for (const [name, own] of groups) {
     const rows = own.flatMap(one => one.rows)
     t.same(
-      results.filter(result => !rows.some(row => row.result === result)),
+      expected.filter(result => !rows.some(row => row.result === result)),
       [],
       `${name}: no verdict is missing`,
     )
