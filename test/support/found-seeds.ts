@@ -17,7 +17,10 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
   model: [],
   simulator: [],
   kill: [],
-  'disk-faults': [],
+  'disk-faults': [
+    // A restore that failed while it changed the owner of its files could not be repeated.
+    258761693,
+  ],
 }
 
 /** None if IPAM_TEST_SEED is set: that asks for one seed, to try it or to repeat its failure. */

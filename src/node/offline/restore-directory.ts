@@ -83,13 +83,10 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
     // Again, as only the lock keeps a node from starting here.
     await requireEmptyDirectory(directory)
     const hadSecret = pathExists(join(directory, OWN_SECRET_FILE))
-    const restored = await restoreInto(directory, options).catch(async (error: unknown) => {
+    return await restoreInto(directory, options).catch(async (error: unknown) => {
       isCleared = await undoRestore(directory, hadSecret)
       throw error
     })
-    for (const name of [...(await listContents(directory)), 'lock', OWN_SECRET_FILE])
-      await inheritOwner(join(directory, name))
-    return restored
   } finally {
     await lock.release()
     if (isCleared) await rm(join(directory, 'lock'), { recursive: true }).catch(() => {})
@@ -170,6 +167,9 @@ async function restoreInto(
   const unsureScopeCount = state?.cluster?.lostLeases?.scopes?.length ?? 0
   const longRules = state === null ? [] : readLongRules(state.databasePath)
   await createLogForNewCluster(directory, identity, logPosition)
+  // The marker must still exist if this fails, so that the command can be repeated.
+  for (const name of [...(await listContents(directory)), 'lock', OWN_SECRET_FILE])
+    await inheritOwner(join(directory, name))
   await unlink(marker)
   return {
     header,
