@@ -275,11 +275,9 @@ export class Planner {
 
   /** The networks that this row is the first to make or change. */
   #impliedRows(at: number, place: ItemRow): PlannedRow[] {
-    const [made, notMade, update] = [
-      this.implied.made.get(at),
-      this.implied.notMade.get(at),
-      this.#updates.get(at),
-    ]
+    const made = this.implied.made.get(at)
+    const notMade = this.implied.notMade.get(at)
+    const update = this.#updates.get(at)
     const rows: PlannedRow[] = []
     if (made !== undefined) {
       const moves = adoptionNotes(this.#networks, made.network.command.vrf, made.network).filter(

@@ -4,11 +4,13 @@ import { CommandError, exitCodes } from '../../errors.js'
 import { ROWS_PATH } from './import-rows.js'
 import type { Import } from './import-run.js'
 
-/** The reasons of a row whose entry exists with other values, which the import would keep. */
+/** The reasons of a row whose entry exists with other values that the import would keep, or whose address is in use. */
 const DIFFERENCES: readonly (string | null)[] = [
   'row-differs',
   'row-empty-here',
   'row-empty-in-file',
+  'row-in-use',
+  'row-in-use-as',
 ]
 
 /** For an import without a source. The response to a source's run has the answer itself. */

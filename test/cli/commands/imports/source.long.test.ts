@@ -18,6 +18,7 @@ const FILES = {
   'both.csv': 'IP address,Hostname\n10.0.0.5,web-1\n10.0.0.6,web-2\n',
   'one.csv': 'IP address,Hostname\n10.0.0.5,web-1\n',
   'renamed.csv': 'IP address,Hostname\n10.0.0.5,web-9\n',
+  'reserved.csv': 'IP address,Status\n10.0.0.5,reserved\n',
   'bad.csv': 'IP address,Hostname\n10.0.0.5,web-1\n10.0.0.0,web-0\n',
   'empty.csv': 'IP address,Hostname\n',
 }
@@ -94,6 +95,7 @@ t.test('--check without a source tells a difference from a refusal', async t => 
     ['import networks.csv one.csv --yes', 0],
     ['import networks.csv one.csv --check', 0],
     ['import renamed.csv --check', 5, /web-9.*differs/s],
+    ['import reserved.csv --check', 5, /in use here as web-1/],
     ['import bad.csv --check', 1, /1 row was refused/],
     ['import --apply 0123456789ab --check', 2, /cannot be used with/],
   )
