@@ -30,6 +30,9 @@ export function explainStartFailure(
   const command = environment.npm_lifecycle_event === 'start' ? 'npm start --' : 'ipam serve'
   switch (code) {
     case 'EADDRINUSE': {
+      // A flag would move only the listener, while the other nodes and the clients keep using the recorded address.
+      if (config.nodes.some(({ nodeId }) => nodeId === config.nodeId))
+        return `${hostPort} is in use by another program. Stop that program, or change the port in this node's configuration, including its entry under nodes.`
       const suggestion = formatHostPort({
         host: address,
         port:

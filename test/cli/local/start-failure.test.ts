@@ -25,6 +25,17 @@ t.test('a peer port in use: suggests --peer-listen', async t => {
   t.match(explainStartFailure(error, peers, {}), '--peer-listen 127.0.0.1:5011')
 })
 
+t.test("a port in use on a cluster's node: points to the configuration, not a flag", async t => {
+  const nodes = [{ nodeId: 1, raftAddress: '127.0.0.1:5001', apiAddress: '127.0.0.1:8080' }]
+  const member = { ...config, nodes, peerListen: [{ host: '127.0.0.1', port: 5001 }] }
+  for (const port of [5001, 8080]) {
+    const advice = explainStartFailure(listenError('EADDRINUSE', '127.0.0.1', port), member, {})
+    t.match(advice, `127.0.0.1:${port} is in use by another program. Stop that program`)
+    t.match(advice, 'its entry under nodes')
+    t.notMatch(advice, /--(peer-)?listen/)
+  }
+})
+
 t.test('privileged ports, non-local addresses and other errors', async t => {
   t.match(explainStartFailure(listenError('EACCES', '0.0.0.0', 80), config, {}), 'ports below 1024')
   t.match(
