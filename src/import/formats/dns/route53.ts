@@ -2,7 +2,8 @@
 
 import { excerptOf } from '../../cells/field-limits.js'
 import { uncoded } from '../../clauses/clause.js'
-import { FileRefused } from '../../refusal.js'
+import { GENERATED_CHARACTERS_MAX } from '../../limits.js'
+import { FileRefused, tooLarge } from '../../refusal.js'
 import type { RowEmitter } from '../../row-emitter.js'
 import type { TextFormat } from '../format.js'
 import { zoneFile } from './zone-file.js'
@@ -21,6 +22,10 @@ export const route53: TextFormat = {
   recognizes: text => /^\s*\{\s*"ResourceRecordSets"\s*:\s*\[/.test(text),
   read(text, rows) {
     const lines = setsIn(text).flatMap(set => linesOf(set ?? {}, rows))
+    // Each value repeats the name of its set, so a small file can stand for a huge text.
+    const characters = lines.reduce((sum, line) => sum + line.length, 0)
+    if (characters > text.length + GENERATED_CHARACTERS_MAX)
+      throw tooLarge('has too many values under long names')
     zoneFile.read(lines.map(line => line.replaceAll('\n', ' ')).join('\n'), rows)
   },
 }

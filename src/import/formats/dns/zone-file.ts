@@ -33,11 +33,11 @@ export const zoneFile: TextFormat = {
 
 /** Adds each address once, with all its names. */
 export function addNames(records: Iterable<NameRecord>, rows: RowEmitter): void {
-  const byIp = new Map<string, NameRecord & { names: string[] }>()
+  const byIp = new Map<string, NameRecord & { names: Set<string> }>()
   for (const record of records) {
-    const known = byIp.get(record.ip) ?? { ...record, names: [] }
+    const known = byIp.get(record.ip) ?? { ...record, names: new Set<string>() }
     byIp.set(record.ip, known)
-    if (record.name !== '' && !known.names.includes(record.name)) known.names.push(record.name)
+    if (record.name !== '') known.names.add(record.name)
   }
   for (const { row, ip, names, reverseZone = '' } of byIp.values()) {
     const [hostname = null, ...others] = names

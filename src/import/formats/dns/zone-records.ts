@@ -19,7 +19,7 @@ import { qualifiedName, type Statement } from './zone-statements.js'
 /** Of signing, and of the old server's own business. To lose them is no error. */
 const NOT_KEPT =
   /^(?:RRSIG|NSEC|NSEC3|NSEC3PARAM|DNSKEY|CDS|CDNSKEY|ZONEMD|TYPE65534|WINS|WINSR|SOA)$/
-const CLOSED_STRING = /^(?:"(?:\\.|[^"\\])*"|(?:\\.|[^"])*)$/
+const CLOSED_STRING = /^(?:"(?:\\.|[^"\\])*"|(?:\\.|[^"\\])*\\?)$/
 const NAMES_OF_HOST_MAX = 200
 
 type Host = {

@@ -10,6 +10,9 @@ const CLASS = /^(?:IN|CH|CHAOS|HS|HESIOD|ANY|AWS|CLASS\d+)$/i
 /** Windows adds a timestamp to dynamic records. */
 const AGE = /^\[AGE:\d+\]$/i
 const SECONDS: { readonly [unit: string]: number } = { m: 60, h: 3600, d: 86_400, w: 604_800 }
+/** No name is longer, even if each of its 255 bytes is written as an escape. */
+const NAME_CHARACTERS_MAX = 1020
+const LONG_NAME = 'its name is longer than the 255 bytes that DNS allows'
 
 export type Statement = {
   readonly row: number
@@ -98,13 +101,14 @@ class StatementReader {
     // Route 53 writes an asterisk in octal.
     const written = hasOwner ? (words.shift() as string).replaceAll('\\052', '*') : null
     let [ttlText, otherClass]: (string | undefined)[] = []
-    for (; words.length > 0; words.shift()) {
-      const word = words[0] as string
+    let typeAt = 0
+    for (; typeAt < words.length; typeAt++) {
+      const word = words[typeAt] as string
       if (/^\d/.test(word) && ttlText === undefined) ttlText = word
       else if (CLASS.test(word)) otherClass = /^(?:IN|CLASS1)$/i.test(word) ? otherClass : word
       else if (!AGE.test(word)) break
     }
-    const type = words.shift()?.toUpperCase() ?? ''
+    const type = words.splice(0, typeAt + 1)[typeAt]?.toUpperCase() ?? ''
     if (written !== null) this.#setOwner(written, type === 'SOA')
     const ttl = ttlText === undefined ? this.#impliedTtl(type, words) : secondsOf(ttlText)
     const setTtl = this.#ttlInRun(type, ttl)
@@ -112,6 +116,7 @@ class StatementReader {
     const isBadTtl = ttlText !== undefined && ttl === null
     return {
       ...(isBadTtl && { fault: `'${ttlText?.slice(0, 60)}' is no TTL, such as 300 or 1h30m` }),
+      ...(this.#scope.owner.length > NAME_CHARACTERS_MAX && { fault: LONG_NAME }),
       ...line,
       ...this.#scope,
       ...(otherClass !== undefined && { otherClass }),
@@ -128,8 +133,8 @@ class StatementReader {
       isSoa &&
       written.includes('.') &&
       (scope.origin ?? written).toLowerCase() === written.toLowerCase()
-    if (isTop || (isSoa && written.endsWith('.'))) scope.origin ??= written.replace(/\.$/, '')
-    scope.owner = isTop ? written.replace(/\.$/, '') : qualifiedName(written, scope.origin)
+    if (isTop || (isSoa && written.endsWith('.'))) scope.origin ??= qualifiedName(written, null)
+    scope.owner = qualifiedName(written, isTop ? null : scope.origin)
     scope.isUnplaced = scope.origin === null && !written.endsWith('.')
   }
 
@@ -173,8 +178,10 @@ function secondsOf(text: string): number | null {
   return seconds > TTL_MAX ? 0 : seconds
 }
 
+/** A name that is too long is cut, though it stays too long, because any number of records may inherit it. */
 export function qualifiedName(name: string, origin: string | null): string {
   if (name === '@') return origin ?? ''
-  if (name.endsWith('.')) return name.slice(0, -1)
-  return origin ? `${name}.${origin}` : name
+  const relative = origin ? `${name}.${origin}` : name
+  const whole = name.endsWith('.') ? name.slice(0, -1) : relative
+  return whole.slice(0, NAME_CHARACTERS_MAX + 1)
 }

@@ -1,9 +1,13 @@
 // The lease file of ISC dhcpd.
 
+import { readAddress } from '../../../cells/address-cell.js'
+import { type ParsedDate, readDateCell } from '../../../cells/date-cell.js'
+import { excerptOf } from '../../../cells/field-limits.js'
 import { readMac } from '../../../cells/mac-cell.js'
-import { uncoded } from '../../../clauses/clause.js'
+import { clause, uncoded } from '../../../clauses/clause.js'
 import type { RowEmitter } from '../../../row-emitter.js'
 import type { TextFormat } from '../../format.js'
+import { addWithExpiry, readEpoch } from '../../lease-expiry.js'
 import { heldBy } from '../../lease-holder.js'
 import { addDelegatedPrefix } from '../../scopes.js'
 import { readDeclarations } from './dhcpd.js'
@@ -35,19 +39,24 @@ export const dhcpdLeases: TextFormat = {
   },
 }
 
-function readLease(ip: string, lease: Statement, rows: RowEmitter): void {
+function readLease(text: string, lease: Statement, rows: RowEmitter): void {
+  const { row } = lease
   const state = find(lease, 'binding')?.words[2] ?? 'active'
-  if (state !== 'active') {
-    rows.leaveOut(lease.row, 'address', ip, uncoded(`a DHCP lease that is ${state}`))
-    return
-  }
-  const facts = {
-    expiresMs: leaseEndMs(find(lease, 'ends')?.words ?? []),
-    hostname: labelInDns(lease) ?? find(lease, 'client-hostname')?.words[1] ?? null,
-    mac: readMac(find(lease, 'hardware')?.words[2] ?? '').mac,
-  }
-  if (ip.includes('/')) addDelegatedPrefix(lease.row, ip, facts, rows)
-  else rows.lease(lease.row, { ip, ...facts, ...heldBy(clientIdOf(find(lease, 'uid')), facts) })
+  const isPrefix = text.includes('/')
+  const ip = isPrefix ? text : readAddress(text)
+  if (state !== 'active')
+    rows.leaveOut(row, 'address', text, uncoded(`a DHCP lease that is ${state}`))
+  else if (ip === null) rows.refuse(row, 'address', excerptOf(text), clause('row-bad-address'))
+  else
+    addWithExpiry({ row, ip, expiry: expiryOf(find(lease, 'ends')) }, rows, expiresMs => {
+      const facts = {
+        expiresMs,
+        hostname: labelInDns(lease) ?? find(lease, 'client-hostname')?.words[1] ?? null,
+        mac: readMac(find(lease, 'hardware')?.words[2] ?? '').mac,
+      }
+      if (isPrefix) addDelegatedPrefix(row, ip, facts, rows)
+      else rows.lease(row, { ip, ...facts, ...heldBy(clientIdOf(find(lease, 'uid')), facts) })
+    })
 }
 
 /** The name that dhcpd wrote into the zone, which need not be the one that the client sent. */
@@ -65,9 +74,11 @@ function clientIdOf(uid: Statement | null): string {
   ).join(':')
 }
 
-/** Parses `ends 2 2026/12/22 10:00:00` (UTC), `ends epoch 1790000000` or `ends never` (null). */
-function leaseEndMs([, first = '', day = '', time = '']: readonly string[]): number | null {
-  if (first === 'epoch') return Number(day) * 1000
-  const ms = Date.parse(`${day.replaceAll('/', '-')}T${time}Z`)
-  return Number.isNaN(ms) ? null : ms
+/** Parses `ends 2 2026/12/22 10:00:00` (UTC), `ends epoch 1790000000` or `ends never`. */
+function expiryOf(ends: Statement | null): ParsedDate {
+  if (ends === null) return { ms: null }
+  const [, first = '', day = '', time = ''] = ends.words
+  if (first === 'epoch') return readEpoch(day)
+  const hasWeekday = /^\d$/.test(first)
+  return readDateCell(hasWeekday ? `${day} ${time}` : `${first} ${day}`, null)
 }

@@ -16,6 +16,11 @@ export type Statement = {
 
 const DEPTH_MAX = 32
 const ESCAPES: { readonly [letter: string]: number } = { t: 9, n: 10, r: 13, b: 8 }
+/** If it could begin at an escaped quote, a string that is never closed would be searched again from each of them. */
+const STRING = /(?<!\\)"(?:\\.|[^"\\])*"/.source
+const WORD = new RegExp(String.raw`${STRING}|#[^\n]*|[{};]|\n|[^\s{};",#]+`, 'g')
+const TOKEN = new RegExp(String.raw`${STRING}|#.*|[!~]=|~~|[^\s(){},="#!~]+|\S`, 'g')
+const STRING_OR_GAP = new RegExp(String.raw`(${STRING})|(?:\s|#.*)+`, 'g')
 
 export function find({ inside }: Statement, word: string): Statement | null {
   return inside?.find(({ words }) => words[0] === word) ?? null
@@ -30,9 +35,7 @@ export function parse(text: string): Statement[] {
   let statementRow = 1
   let start = 0
   let endsInString = false
-  for (const { 0: token, index } of text.matchAll(
-    /"(?:\\.|[^"\\])*"|#[^\n]*|[{};]|\n|[^\s{};",#]+/g,
-  )) {
+  for (const { 0: token, index } of text.matchAll(WORD)) {
     const own = () => ({ row: statementRow, words, text: text.slice(start, index) })
     // The type of an option may be a record in braces.
     const isInType = /^[{}]/.test(token) && words[0] === 'option' && words[2] === 'code'
@@ -64,13 +67,13 @@ export function parse(text: string): Statement[] {
 
 /** Finer than `words`: strings keep their quotes, and brackets, commas and operators stand alone. */
 export function tokensOf({ text }: Pick<Statement, 'text'>): string[] {
-  const tokens = text.match(/"(?:\\.|[^"\\])*"|#.*|[!~]=|~~|[^\s(){},="#!~]+|\S/g) ?? []
+  const tokens = text.match(TOKEN) ?? []
   return tokens.filter(token => !token.startsWith('#'))
 }
 
 /** On one line, without comments. */
 export function quoted({ text }: Statement): string {
-  return text.replace(/("(?:\\.|[^"\\])*")|(?:\s|#.*)+/g, (_, string) => string ?? ' ').trim()
+  return text.replace(STRING_OR_GAP, (_, string) => string ?? ' ').trim()
 }
 
 /** A string in quotes, bytes in hex, or for a text a bare word. */
@@ -85,7 +88,7 @@ export function bytesOf(token: string, part: 'text' | 'bytes'): Encoded {
   }
   const pieces = token
     .slice(1, -1)
-    .matchAll(/\\([0-3][0-7]{2})|\\x([\da-f]{2})|\\([tnrb])|\\?(.)/gisu)
+    .matchAll(/\\([0-3][0-7]{2})|\\x([\da-fA-F]{2})|\\([tnrb])|\\?(.)/gsu)
   return Array.from(pieces, ([, octal, hex, letter = '', plain]) =>
     hexOf(plain ?? [ESCAPES[letter] ?? Number.parseInt(octal ?? String(hex), octal ? 8 : 16)]),
   ).join('')

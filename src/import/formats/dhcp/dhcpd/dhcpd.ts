@@ -42,16 +42,16 @@ type Place = {
   readonly lead: string
 }
 
+/** Neighboring parts must not match the same blanks, or a long run of them would take cubic time. */
+const BLOCK_START =
+  /^(?:[^#\n]*[;{}])?[ \t]*(?:subnet6?\s+[\da-f.:/](?:[\da-f.:/ ]*[\da-f.:/])?\s*(?:netmask\s+[\d.]+\s*)?|(?:shared-network|host)\s+(?:"[^"\n]*"|[^\s{#]+)\s*)(?:#.*(?:\n\s*)?)?\{/im
 const DECLARATION = /^(?:subnet6?|shared-network|group|pool6?|host|(?:sub|vendor-|user-)?class)$/
 const CASE_LABEL = /(?:case ("[^"]*"|[\da-f]+(?::[\da-f]{1,2}\b)+|[^:]+)|default) ?: ?/giy
 const BRANCH = /^(?:if|elsif|else)\b/
 
 export const dhcpdConf: TextFormat = {
   kind: 'dhcpd-conf',
-  recognizes: text =>
-    /^(?:[^#\n]*[;{}])?[ \t]*(?:subnet6?\s+[\da-f.:/ ]+\s*(?:netmask\s+[\d.]+\s*)?|(?:shared-network|host)\s+(?:"[^"\n]*"|[^\s{]+)\s*)(?:#.*\s*)?\{/im.test(
-      text,
-    ),
+  recognizes: text => BLOCK_START.test(text),
   read: (text, rows) => readDeclarations(parse(text), rows),
 }
 
@@ -148,10 +148,11 @@ class DhcpdReader {
         earlier = anyOf([earlier, test])
       }
       lead = labels.map(([label]) => label).join('') || lead
-      const rest = parse(`${quoted(inner).replace(CASE_LABEL, '')};`).map(one => ({
+      // A stray quote in a label splits the rest into several statements. The block must still be read only once.
+      const rest = parse(`${quoted(inner).replace(CASE_LABEL, '')};`).map((one, at, all) => ({
         ...one,
         row: inner.row,
-        inside: inner.inside,
+        inside: at === all.length - 1 ? inner.inside : null,
       }))
       if (rest[0]?.words[0] === 'break') running = false
       else this.read(rest, { ...place, lead, when: allOf([place.when, running]) })
@@ -337,7 +338,7 @@ function rangeOf(row: number, [first = '', second]: string[], scope: Scope | nul
 /** `prefix6 LOW HIGH/LENGTH` becomes the fewest networks that hold those prefixes. */
 function readPrefixes({ row, words }: Statement, rows: RowEmitter): void {
   const [low, high] = [parseAddress(words[1] ?? ''), parseCidr(words[2] ?? '')]
-  if (low?.family !== 6 || isFailure(high) || high.first < low.value) {
+  if (low?.family !== 6 || isFailure(high) || high.family !== 6 || high.first < low.value) {
     rows.refuse(
       row,
       'network',

@@ -6,6 +6,7 @@ import { cidrOf, contains } from '../../../cells/cidr-cell.js'
 import { excerptOf } from '../../../cells/field-limits.js'
 import { readMac } from '../../../cells/mac-cell.js'
 import { clause, uncoded } from '../../../clauses/clause.js'
+import { RowRefused } from '../../../refusal.js'
 import type { RowEmitter } from '../../../row-emitter.js'
 import { addressOfReverseName } from '../../dns/reverse-names.js'
 import { addNames, type NameRecord } from '../../dns/zone-file.js'
@@ -37,6 +38,8 @@ const INCLUDE =
   /^(?:conf-(?:file|dir|script)|dhcp-(?:hosts|opts)(?:file|dir)|addn-hosts|read-ethers)$/
 /** Each range looks at all. Further ones are listed as lost. */
 const SHARED_NETWORKS_MAX = 1000
+/** Each address of a line is paired with each of its names or MACs, so only one of the two lists may be longer. */
+const PAIRED_MAX = 100
 const MODE = /^(?:static|proxy|ra-\w+|slaac|off-link)$/
 
 export const dnsmasqConf: TextFormat = {
@@ -246,6 +249,7 @@ class DnsmasqReader {
       .filter(value => MAC.test(value))
       .map(text => readMac(text).mac)
     const addresses = written.length > 0 || name === null ? written : this.#addressesOf(name)
+    requireFewPairs(row, addresses, 1 + otherMacs.length, 'MACs')
     const isByMac = mac !== null && !values.some(value => /^(?:id:[^*]|tag:)/.test(value))
     const add = (mac: string | null, ip: string | null) =>
       site.addHost({
@@ -291,8 +295,21 @@ function namesOf({ row, name: option, values: all }: Line): NameRecord[] {
   const names = values.filter(
     value => value !== '' && addressIn(value) === null && isHostName(value),
   )
-  return values
+  const addresses = values
     .flatMap(value => addressIn(value) ?? [])
     .filter(ip => !/^(?:0\.0\.0\.0$|127\.|::1?$)/.test(ip))
-    .flatMap(ip => names.map(name => ({ row, ip, name })))
+  requireFewPairs(row, addresses, names.length, 'names')
+  return addresses.flatMap(ip => names.map(name => ({ row, ip, name })))
+}
+
+/** @throws FileRefused */
+function requireFewPairs(
+  row: number,
+  addresses: readonly string[],
+  count: number,
+  what: 'names' | 'MACs',
+): void {
+  if (Math.min(addresses.length, count) <= PAIRED_MAX) return
+  const lists = `more than ${PAIRED_MAX} addresses and more than ${PAIRED_MAX} ${what}`
+  throw new RowRefused('file-too-large', row, ` has ${lists}; split it.`)
 }

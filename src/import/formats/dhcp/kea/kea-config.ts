@@ -1,6 +1,7 @@
 // Kea's configuration for DHCPv4 and DHCPv6, as a file, an included part of one, or the response to `config-get`.
 import { readAddress } from '../../../cells/address-cell.js'
 import { clause, uncoded } from '../../../clauses/clause.js'
+import { FileRefused } from '../../../refusal.js'
 import type { TextFormat } from '../../format.js'
 import { readLists } from '../../json.js'
 import { type JsonObject, objectsIn, parseJson, stringIn, stringsIn } from '../../json-values.js'
@@ -35,6 +36,8 @@ const PLAN = /"(?:networks|subnets)"\s*:\s*\[/
 const LISTS = ['arguments', 'Dhcp4', 'Dhcp6', 'subnet4', 'subnet6', 'shared-networks']
 /** Kea's `<?include "file"?>`, which may replace an object member, an array element or a value. */
 const INCLUDE = /(:\s*)?<\?include\s+"([^"\n]*)"\s*\?>\s*(,)?/g
+/** Of the members in `LISTS`. A real configuration nests them at most four deep. */
+const DEPTH_MAX = 32
 
 function isPart(text: string): boolean {
   // The answer to `lease4-get-all` has `hw-address` too.
@@ -80,8 +83,13 @@ class KeaReader {
     this.#settings = new KeaSettings(site, isWhole)
   }
 
-  /** @param parents the shared network and the server around the value, innermost first */
-  read(value: unknown, parents: readonly JsonObject[]): void {
+  /** @param parents the shared network and the server around the value, innermost first @throws FileRefused */
+  read(value: unknown, parents: readonly JsonObject[], depth = 0): void {
+    if (depth > DEPTH_MAX)
+      throw new FileRefused(
+        'file-not-readable',
+        `The configuration is nested more than ${DEPTH_MAX} deep.`,
+      )
     const { site } = this
     for (const object of objectsIn(value)) {
       const isHost = ['ip-address', 'ip-addresses', 'hw-address', 'duid'].some(key => key in object)
@@ -90,7 +98,8 @@ class KeaReader {
         continue
       }
       const isWrapper = 'arguments' in object || 'Dhcp4' in object
-      for (const list of LISTS) this.read(object[list], isWrapper ? [] : [object, ...parents])
+      for (const list of LISTS)
+        this.read(object[list], isWrapper ? [] : [object, ...parents], depth + 1)
       for (const range of this.#rangesOf(object.pools ?? object, null))
         site.later(() => addDynamicRange(range, site.rows))
       for (const host of this.#reservationsOf(
@@ -142,7 +151,9 @@ class KeaReader {
       entrances: relays.map(ip => ({ ip, source: { row: null, statement: `relay ${ip}` } })),
     })
     for (const { prefix, 'prefix-len': length } of objectsIn(subnet['pd-pools'])) {
-      const [row, cidr] = [++this.#row, `${stringIn(prefix)}/${Number(length)}`]
+      const row = ++this.#row
+      const bits = typeof length === 'number' ? length : stringIn(length)
+      const cidr = `${stringIn(prefix) ?? '?'}/${bits ?? '?'}`
       site.later(() => addNetwork(row, cidr, { description: DELEGATION }, site.rows))
     }
   }

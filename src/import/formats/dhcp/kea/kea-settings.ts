@@ -204,7 +204,7 @@ export class KeaSettings {
         const { name, code, data, 'always-send': isForced } = option
         const words = [
           'option',
-          stringIn(name) ?? JSON.stringify(code),
+          stringIn(name) ?? (typeof code === 'number' ? String(code) : stringIn(code)),
           stringIn(data),
           isForced && '(always-send)',
         ]

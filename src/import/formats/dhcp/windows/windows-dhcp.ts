@@ -5,6 +5,7 @@ import { readMac } from '../../../cells/mac-cell.js'
 import { uncoded } from '../../../clauses/clause.js'
 import type { RowEmitter } from '../../../row-emitter.js'
 import type { TextFormat } from '../../format.js'
+import { addWithExpiry } from '../../lease-expiry.js'
 import { emptyScope, type RawRange } from '../../scopes.js'
 import { type Element, parseXml } from '../../xml.js'
 import type { Condition } from '../conditions.js'
@@ -160,16 +161,20 @@ function readLease(lease: Element, rows: RowEmitter): void {
   const ip = readAddress(lease.textOf('IPAddress'))
   const state = lease.textOf('AddressState')
   if (ip === null || /reserv/i.test(state)) return
-  const end = readDateCell(lease.textOf('LeaseExpiryTime'), 'month-first')
+  const { row } = lease
+  const end = lease.textOf('LeaseExpiryTime')
+  const expiry = end === '' ? { ms: null } : readDateCell(end, 'month-first')
   if (/declined|expired/i.test(state))
-    rows.leaveFree(lease.row, ip, uncoded(`a lease that is ${state.toLowerCase()}`))
+    rows.leaveFree(row, ip, uncoded(`a lease that is ${state.toLowerCase()}`))
   else
-    rows.lease(lease.row, {
-      ip,
-      expiresMs: 'ms' in end ? end.ms : null,
-      hostname: lease.textOf('HostName') || null,
-      mac: readMac(lease.textOf('ClientId')).mac,
-    })
+    addWithExpiry({ row, ip, expiry }, rows, expiresMs =>
+      rows.lease(row, {
+        ip,
+        expiresMs,
+        hostname: lease.textOf('HostName') || null,
+        mac: readMac(lease.textOf('ClientId')).mac,
+      }),
+    )
 }
 
 function rangeOf(element: Element): RawRange {

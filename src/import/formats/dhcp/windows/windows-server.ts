@@ -198,7 +198,7 @@ export function bytesPatternOf(text: string): string | null {
 
 /** Of `00-11-22-33-44-55`, `00-11-22-*-*-*` or `001122*`. */
 export function macFilterOf(text: string): Condition {
-  const pattern = bytesPatternOf(text.replace(/\*[-*]*$/, '*'))
+  const pattern = bytesPatternOf(text.replace(/\*[-*]{0,32}$/, '*'))
   return pattern === null ? 'few' : traitTest('mac', [pattern])
 }
 
