@@ -1,0 +1,5 @@
+// Replays the seeds and the kept inputs of the fuzzing group import-dns.
+import { t } from '../support/tap.js'
+import { replayInputs } from './kept-inputs.js'
+
+await replayInputs(t, 'import-dns')
