@@ -2,6 +2,7 @@
 import { hasMac } from '../../ledger/index.js'
 import { type Exchange, endedAt, hasPlainKey } from '../protocol/exchange.js'
 import { isUnsure, sinceRestoreMs } from '../protocol/unconfirmed-addresses.js'
+import { shortKeyOf } from '../recent-map.js'
 import type { Echo } from './prober.js'
 
 export type Finding = { readonly untilMs: number } & (
@@ -108,4 +109,4 @@ function mayShareMac(exchange: Exchange, address: number): boolean {
   return !hasPlainKey(exchange) && (namesOtherMac || request.requested !== address)
 }
 
-export const nameOf = ({ client }: Exchange): string => `${client.mac} ${client.key}`
+export const nameOf = ({ client }: Exchange): string => `${client.mac} ${shortKeyOf(client.key)}`

@@ -1,7 +1,7 @@
 // Chooses free addresses to offer. Offers are remembered briefly, so that concurrent clients get different addresses.
 import { type AddressRange, type Network, rangeSize } from '../../ledger/index.js'
 import type { DhcpReads } from '../../service/index.js'
-import { RecentMap } from '../recent-map.js'
+import { RecentMap, shortKeyOf } from '../recent-map.js'
 
 const OFFER_MS = 10_000
 /** Limits each search. A flood can put a whole range on offer, and every packet would otherwise scan all of it. */
@@ -84,7 +84,7 @@ export class Offers {
   /** Whether the address is not currently on offer to another client. */
   isOpen(address: number, key: string, nowMs: number): boolean {
     const offer = this.#byAddress.get(address)
-    return offer?.address !== address || offer.key === key || offer.endMs <= nowMs
+    return offer?.address !== address || offer.endMs <= nowMs || offer.key === shortKeyOf(key)
   }
 
   /** The address that is currently on offer to the client, or 0 if there is none. */
@@ -95,7 +95,8 @@ export class Offers {
 
   /** Records an offer, which replaces the client's earlier offer in that network. */
   put({ network }: Supply, key: string, address: number, nowMs: number): void {
-    const [client, offer] = [`${network.id} ${key}`, { key, address, endMs: nowMs + OFFER_MS }]
+    const client = `${network.id} ${key}`
+    const offer = { key: shortKeyOf(key), address, endMs: nowMs + OFFER_MS }
     const earlier = this.#byClient.get(client)
     if (earlier !== undefined) earlier.address = 0
     this.#byClient.set(client, offer)

@@ -1,12 +1,13 @@
 // Which DHCP packets are let in, and which options a node refuses.
 
 import { loadConfig } from '../../../src/config/index.js'
-import { REMEMBERED_MAX, RecentMap } from '../../../src/dhcp/recent-map.js'
+import { REMEMBERED_MAX, RecentMap, shortKeyOf } from '../../../src/dhcp/recent-map.js'
 import { Limits } from '../../../src/dhcp/transport/limits.js'
 import { type Request, readRequest } from '../../../src/dhcp/transport/message-codec.js'
 import { Ports } from '../../../src/dhcp/transport/ports.js'
 import { t } from '../../support/tap.js'
-import { type Message, numberOf, packet } from '../messages.js'
+import { openDesk } from '../desk.js'
+import { type Message, numberOf, option, packet } from '../messages.js'
 
 /** @returns a function that tells why a packet is refused; without `source` it is a broadcast */
 function gate(relays: readonly string[] = []) {
@@ -56,6 +57,21 @@ t.test('what was set longest ago is forgotten first', async t => {
     [-1, 0, 1, 2000].map(key => map.get(key)),
     [true, true, undefined, true],
   )
+})
+
+t.test('a long client identifier is remembered in short form, and stays distinct', async t => {
+  t.ok(shortKeyOf('ab'.repeat(1200)).length <= 64)
+  const raw = (last: string) => [...option(61, 'x'.repeat(255)), ...option(61, last)]
+  const refuse = gate()
+  for (let n = 0; n < 20; n++) refuse({ type: 'discover', raw: raw('a') })
+  t.equal(refuse({ type: 'discover', raw: raw('a') }), 'too-often')
+  t.equal(refuse({ type: 'discover', raw: raw('b') }), null)
+
+  const desk = await openDesk(t, { pingCheck: false })
+  const requested = '10.1.0.150'
+  t.equal(await desk.offer(1, { raw: raw('a'), requested }), requested)
+  t.not(await desk.offer(2, { raw: raw('b'), requested }), requested)
+  t.equal(await desk.offer(1, { raw: raw('a') }), requested, 'its offer still stands')
 })
 
 t.test('options that cannot work are refused', async t => {
