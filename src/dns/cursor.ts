@@ -14,14 +14,18 @@ export class Cursor {
   ) {}
 
   take(size: number): Buffer {
-    if (this.at + size > this.message.length) throw new RangeError('The message ends too early.')
-    this.at += size
-    return this.message.subarray(this.at - size, this.at)
+    return this.message.subarray(this.#advance(size), this.at)
   }
 
   number(size: number): number {
+    return this.message.readUIntBE(this.#advance(size), size)
+  }
+
+  /** @returns the position before the step */
+  #advance(size: number): number {
+    if (this.at + size > this.message.length) throw new RangeError('The message ends too early.')
     this.at += size
-    return this.message.readUIntBE(this.at - size, size)
+    return this.at - size
   }
 
   sized(): Buffer {

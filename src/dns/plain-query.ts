@@ -1,4 +1,4 @@
-// Reads the usual question without the library, which takes several times as long. All else is left to the library.
+// Reads the usual question quickly, and gives it a key for the answer cache. All else is left to `readAnyQuery`.
 import type { Query } from './wire.js'
 
 const HEADER_BYTES = 12
@@ -52,7 +52,7 @@ export function readPlainQuery(bytes: Buffer): Query | null {
   keyBytes[length] = code
   keyBytes[length + 1] = ednsKind | (flags & RECURSION_DESIRED ? 1 : 0)
   const key = keyBytes.toString('latin1', 0, length + 2)
-  return { bytes, key, packet: null, questionEnd, name: key.slice(0, -2), type, edns, fault: null }
+  return { bytes, key, records: null, questionEnd, name: key.slice(0, -2), type, edns, fault: null }
 }
 
 /** Into `keyBytes`, in lower case. @returns its length; -1 for the root and for a name that is not plain */

@@ -1,6 +1,6 @@
-// Reads questions and writes answers (RFC 1035, EDNS of RFC 6891). dns-packet does the records; the header and the
+// Reads questions and writes answers (RFC 1035, EDNS of RFC 6891). dns-packet encodes the records; the header and the
 // question are copied from the asker's bytes, as the library loses dots within labels and bytes that are not UTF-8.
-import dnsPacket, { type Answer, type DecodedPacket, type OptAnswer } from 'dns-packet'
+import dnsPacket, { type Answer, type OptAnswer } from 'dns-packet'
 import {
   BRIEF_TTL,
   bytesOfData,
@@ -10,7 +10,9 @@ import {
   type Zone,
   type ZoneEntry,
 } from '../ledger/index.js'
+import { Cursor } from './cursor.js'
 import { readPlainQuery } from './plain-query.js'
+import { type QueryRecords, readQueryRecords } from './query-records.js'
 
 export const rcodes = {
   NOERROR: 0,
@@ -34,8 +36,8 @@ export type Query = {
   readonly bytes: Buffer
   /** Of a plain question: all that a short answer depends on, except the id and the letters' case. */
   readonly key: string | null
-  /** null if it is unreadable or plain. */
-  readonly packet: DecodedPacket | null
+  /** null if it is unreadable, plain or an update. */
+  readonly records: QueryRecords | null
   /** Where the question ends in `bytes`; the header's end if there is none to repeat. */
   readonly questionEnd: number
   /** In lower case, without a final dot. */
@@ -73,9 +75,8 @@ const EDNS_UDP_BYTES = 1232
 const LABEL_BYTES_MAX = 63
 /** The library makes these from their text. */
 const PLAIN_TYPES = ['A', 'AAAA', 'CNAME', 'NS', 'PTR']
-/** A question brings at most an SOA, an OPT and a TSIG. The library would make room for any count. */
-const EXTRA_RECORDS_MAX = 8
-const DOT = 0x2e
+const NAME_BYTES_MAX = 255
+const CLASS_IN = 1
 const RESPONSE = 0x8000
 const OPCODE = 0x7800
 const OPCODE_UPDATE = 5 << 11
@@ -110,53 +111,44 @@ export function readQuery(bytes: Buffer): Query {
   return readPlainQuery(bytes) ?? readAnyQuery(bytes)
 }
 
-/** With the library. */
+/** Reads a query of any form, more slowly than `readPlainQuery`. */
 export function readAnyQuery(bytes: Buffer): Query {
-  const nameEnd = endOfName(bytes)
-  const packet = nameEnd === null ? null : decode(bytes)
-  const question = packet?.questions?.[0]
-  const options = packet?.additionals?.filter(record => record.type === 'OPT') ?? []
-  const edns = options[0] ?? null
-  let fault: Rcode | null = null
-  if ((bytes.readUInt16BE(2) & OPCODE) !== 0) fault = 'NOTIMP'
-  else if (nameEnd === null || question === undefined || options.length > 1) fault = 'FORMERR'
-  else if (edns !== null && edns.ednsVersion > 0) fault = 'BADVERS'
-  else if (question.class !== 'IN') fault = 'REFUSED'
-  else if (!isSpelledAs(question.name, bytes)) fault = 'REFUSED'
-  const questionEnd = nameEnd === null || packet === null ? HEADER_BYTES : nameEnd + 4
-  // Only ASCII has case here: `toLowerCase` alone would make a k of the Kelvin sign.
-  const name = question?.name.replace(/[A-Z]+/g, letters => letters.toLowerCase()) ?? ''
-  const type = questionEnd > HEADER_BYTES ? typeOfNumber(bytes.readUInt16BE(questionEnd - 4)) : ''
-  return { bytes, key: null, packet, questionEnd, name, type, edns, fault }
-}
-
-/** null unless there is exactly one question, whose name ends and has no pointer. */
-function endOfName(bytes: Buffer): number | null {
-  if (bytes.readUInt16BE(4) !== 1) return null
-  for (let at = HEADER_BYTES; ; ) {
-    const length = bytes[at]
-    if (length === undefined || length > LABEL_BYTES_MAX) return null
-    at += 1 + length
-    if (length === 0) return at
-  }
-}
-
-/** Whether the decoded name would encode back to the question's. */
-function isSpelledAs(name: string, bytes: Buffer): boolean {
-  if (name.includes('\ufffd')) return false
-  for (let at = HEADER_BYTES, length = bytes[at]; length; length = bytes[at]) {
-    for (const end = ++at + length; at < end; at++) if (bytes[at] === DOT) return false
-  }
-  return true
-}
-
-function decode(bytes: Buffer): DecodedPacket | null {
-  const recordCount = bytes.readUInt16BE(6) + bytes.readUInt16BE(8) + bytes.readUInt16BE(10)
+  const isQuery = (bytes.readUInt16BE(2) & OPCODE) === 0
   try {
-    return recordCount > EXTRA_RECORDS_MAX ? null : dnsPacket.decode(bytes)
-  } catch {
-    return null
+    const cursor = new Cursor(bytes, HEADER_BYTES)
+    const labels = readQuestionLabels(cursor)
+    const type = typeOfNumber(cursor.number(2))
+    const isInternet = cursor.number(2) === CLASS_IN
+    const questionEnd = cursor.at
+    const records = readQueryRecords(cursor)
+    const [edns = null] = records.opts
+    // A label with a dot, or with bytes that are not UTF-8, would be mistaken for another name.
+    const isAmbiguous = labels.some(label => /[.\ufffd]/.test(label))
+    let fault: Rcode | null = null
+    if (!isQuery) fault = 'NOTIMP'
+    else if (records.opts.length > 1) fault = 'FORMERR'
+    else if (edns !== null && edns.version > 0) fault = 'BADVERS'
+    else if (!isInternet || isAmbiguous) fault = 'REFUSED'
+    // Only ASCII has case here: `toLowerCase` alone would make a k of the Kelvin sign.
+    const name = (labels.join('.') || '.').replace(/[A-Z]+/g, letters => letters.toLowerCase())
+    return { bytes, key: null, records, questionEnd, name, type, edns, fault }
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error
+    const nothing = { key: null, records: null, name: '', type: '', edns: null }
+    return { ...nothing, bytes, questionEnd: HEADER_BYTES, fault: isQuery ? 'FORMERR' : 'NOTIMP' }
   }
+}
+
+/** @throws RangeError unless there is exactly one question, whose name is valid and has no pointer */
+function readQuestionLabels(cursor: Cursor): string[] {
+  if (cursor.message.readUInt16BE(4) !== 1) throw new RangeError('A query must have one question.')
+  const labels: string[] = []
+  for (let size = cursor.number(1); size > 0; size = cursor.number(1)) {
+    labels.push(cursor.take(size).toString())
+    if (size > LABEL_BYTES_MAX || cursor.at - HEADER_BYTES >= NAME_BYTES_MAX)
+      throw new RangeError('The name is too long, or compressed.')
+  }
+  return labels
 }
 
 export function udpBytesMax({ edns }: Query): number {

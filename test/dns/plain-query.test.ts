@@ -1,4 +1,4 @@
-// Whatever the parser of plain questions accepts, the library reads in the same way.
+// Whatever the parser of plain questions accepts, the general parser reads in the same way.
 import { isDeepStrictEqual } from 'node:util'
 import dnsPacket, { type Packet } from 'dns-packet'
 import { readPlainQuery } from '../../src/dns/plain-query.js'
@@ -47,7 +47,7 @@ t.test('usual questions are plain', async t => {
   t.strictSame(wrong.slice(0, 3), [])
 })
 
-t.test('a damaged question is read alike, or left to the library', async t => {
+t.test('a damaged question is read alike, or left to the general parser', async t => {
   const packets = Array.from({ length: 30_000 }, () => damaged(question())).filter(isQuestion)
   const accepted = packets.flatMap(bytes => readPlainQuery(bytes) ?? [])
   t.strictSame(accepted.filter(plain => !isReadAlike(plain)).slice(0, 3), [])

@@ -30,8 +30,8 @@ const SIGNATURE_BYTES = 96
 /** Opened once, as each update needs it. A key that is sealed anew is another object. */
 const openedKeys = new WeakMap<ZoneKey, TsigKey>()
 
-export function isSigned({ packet }: Query): boolean {
-  return packet?.additionals?.some(({ type }) => (type as string) === 'TSIG') === true
+export function isSigned({ records }: Query): boolean {
+  return records?.hasTsig === true
 }
 
 /** null if the zone has none, or this node cannot decrypt it. */

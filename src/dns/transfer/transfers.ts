@@ -67,12 +67,12 @@ export class Transfers {
   async #decide(query: Query, asker: Asker, zone: Zone): Promise<[TransferKind, Reply]> {
     const { stream } = asker
     if (!this.#mayTransfer(query, asker, zone)) return ['refused', { rcode: 'REFUSED' }]
-    const soa = query.type === 'IXFR' ? query.packet?.authorities?.[0] : null
-    const serial = soa?.type === 'SOA' ? soa.data.serial : undefined
-    if (soa !== null && serial === undefined) return ['refused', { rcode: 'FORMERR' }]
-    const since = serial === undefined ? null : revisionOfSerial(zone, serial)
+    const isIncremental = query.type === 'IXFR'
+    const serial = isIncremental ? (query.records?.serial ?? null) : null
+    if (isIncremental && serial === null) return ['refused', { rcode: 'FORMERR' }]
+    const since = serial === null ? null : revisionOfSerial(zone, serial)
     // Also for a newer serial than ours (RFC 1995, section 2).
-    const isCurrent = serial !== undefined && ((serial - serialOf(zone)) | 0) >= 0
+    const isCurrent = serial !== null && ((serial - serialOf(zone)) | 0) >= 0
     if (stream === null || isCurrent) return ['soa', replyOf(zone, [soaOf(zone)])]
 
     const send: Send = reply => stream(encodeReply(query, reply))

@@ -41,7 +41,7 @@ const ADDITIONALS_MAX = 8
  * length, as it is read before the signature is checked. @param bytes has passed `isUpdate`
  */
 export function readUpdateHead(bytes: Buffer): Query {
-  const query = { bytes, key: null, packet: null, type: 'SOA' }
+  const query = { bytes, key: null, records: null, type: 'SOA' }
   try {
     const cursor = new Cursor(bytes, COUNTS_AT)
     const zoneCount = cursor.number(2)

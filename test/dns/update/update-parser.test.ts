@@ -61,6 +61,7 @@ t.test('names in data may be compressed, but not in circles', async t => {
   t.match(withData(0, 10, 1, 77, 0xc0, 12), { changes: [{ data: '10 m.corp.example.' }] })
   for (const data of [[0, 10, 0xc0, 46], [0, 10, 0xc0], [0, 10, 1, 77], [0, 10, 0, 0], [0]])
     t.match(withData(...data), { cause: 'malformed' }, String(data))
+  t.match(withData(0, 10, 0xc0), { detail: 'The message ends too early.' })
 })
 
 t.test('patterns of names', async t => {
