@@ -45,7 +45,11 @@ export async function listenTcp(
 }
 
 /** Resolves when the connection should be closed. @throws when it breaks */
-async function converse(socket: Socket, receiver: Receiver, onProgress: () => void): Promise<void> {
+export async function converse(
+  socket: Socket,
+  receiver: Receiver,
+  onProgress: () => void,
+): Promise<void> {
   const address = socket.remoteAddress ?? ''
   const stream = (message: Buffer): Promise<void> => write(socket, message).then(onProgress)
   let unread = Buffer.alloc(0)

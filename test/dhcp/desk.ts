@@ -1,5 +1,4 @@
 // A responder on a real store, without sockets. It has 10.1.0.11 in 10.1.0.0/24, whose range is .100 to .199.
-import type { Test } from 'tap'
 import { Responder } from '../../src/dhcp/responder.js'
 import { type Request, readRequest } from '../../src/dhcp/transport/message-codec.js'
 import {
@@ -19,7 +18,10 @@ import { FakeProber } from './probing/fake-prober.js'
 export const US = '10.1.0.11'
 export const BROADCAST = '255.255.255.255:68'
 
-export async function openDesk(t: Test, scope: Partial<DhcpScope> = {}, version?: number) {
+/** A test, or anything else that closes the store when it ends. */
+type Owner = { teardown(close: () => unknown): void }
+
+export async function openDesk(t: Owner, scope: Partial<DhcpScope> = {}, version?: number) {
   const gateway = await StoreGateway.open(':memory:', version)
   const { store } = gateway
   t.teardown(() => store.close())
