@@ -52,11 +52,13 @@ export function importTarget(fuzzing: ImportFuzzing): FuzzTarget {
 function run(fuzzing: ImportFuzzing, input: Buffer): Outcome {
   try {
     const packer = new RowPacker()
-    const metadata = read(fuzzing, input, packer.add)
-    for (const [, row] of new PackedRows(packer.finish()).all()) {
-      checkText(english('item' in row ? row.notes : row.reason), input)
+    const metadata = read(fuzzing, input, row => {
+      // Packing would hide some wrong values, for example by turning NaN into null.
       fuzzing.checkRow?.(row)
-    }
+      packer.add(row)
+    })
+    for (const [, row] of new PackedRows(packer.finish()).all())
+      checkText(english('item' in row ? row.notes : row.reason), input)
     if (metadata === null) return 'result'
     const { notes, dhcp, mentioned } = metadata
     for (const note of notes) checkText(english(note), input)

@@ -75,7 +75,7 @@ t.test("Kea's configuration is refused if it is nested too deeply", async t => {
   t.throws(() => summarizeRows(file), { reason: 'file-not-readable', message: /nested/ })
 })
 
-t.test('a line of dnsmasq may have many addresses or many names, but not both', async t => {
+t.test('a line of dnsmasq cannot stand for a huge number of hosts', async t => {
   const addresses = listOf(101, n => `10.0.0.${n + 1}`)
   const names = listOf(101, n => `host${n}`)
   const macs = listOf(101, n => `02:00:00:00:00:${n.toString(16)}`)
@@ -83,7 +83,9 @@ t.test('a line of dnsmasq may have many addresses or many names, but not both', 
   t.throws(() => summarizeRows(`host-record=${names},${addresses}`), {
     message: 'Row 1 has more than 100 addresses and more than 100 names; split it.',
   })
-  t.throws(() => summarizeRows(`dhcp-host=${macs},${addresses}`), { message: /100 MACs/ })
+  t.throws(() => summarizeRows(`dhcp-host=${macs},${addresses}`), {
+    message: 'Row 1: dhcp-host has more than 200 values.',
+  })
 })
 
 t.test('records do not inherit a name that is far too long', async t => {

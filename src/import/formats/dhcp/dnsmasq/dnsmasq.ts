@@ -38,8 +38,10 @@ const INCLUDE =
   /^(?:conf-(?:file|dir|script)|dhcp-(?:hosts|opts)(?:file|dir)|addn-hosts|read-ethers)$/
 /** Each range looks at all. Further ones are listed as lost. */
 const SHARED_NETWORKS_MAX = 1000
-/** Each address of a line is paired with each of its names or MACs, so only one of the two lists may be longer. */
+/** Each address of a line is paired with each of its names, so only one of the two lists may be longer. */
 const PAIRED_MAX = 100
+/** The values of a host or range are compared with each other. dnsmasq's own lines have no room for so many. */
+const VALUES_MAX = 200
 const MODE = /^(?:static|proxy|ra-\w+|slaac|off-link)$/
 
 export const dnsmasqConf: TextFormat = {
@@ -60,10 +62,15 @@ export const dnsmasqHosts: TextFormat = {
 const hostKey = (ip: string, name: string): string => `${ip} ${name.toLowerCase()}`
 const isAddress = (value: string) => readAddress(value) !== null
 
+/** @throws FileRefused */
 function linesOf(text: string, lead: string): Line[] {
-  return [...numberedLines(text)].flatMap(([row, line]) =>
+  const lines = [...numberedLines(text)].flatMap(([row, line]) =>
     line === '' || line.startsWith('#') ? [] : lineOf(row, lead + line),
   )
+  for (const { row, name, values } of lines)
+    if (values.length > VALUES_MAX && /^dhcp-(?:host|range)$/.test(name))
+      throw new RowRefused('file-too-large', row, `: ${name} has more than ${VALUES_MAX} values.`)
+  return lines
 }
 
 /** Whether the line is a dhcp-host value. A CSV row may start with a MAC too, but has more than one text column. */
@@ -249,7 +256,6 @@ class DnsmasqReader {
       .filter(value => MAC.test(value))
       .map(text => readMac(text).mac)
     const addresses = written.length > 0 || name === null ? written : this.#addressesOf(name)
-    requireFewPairs(row, addresses, 1 + otherMacs.length, 'MACs')
     const isByMac = mac !== null && !values.some(value => /^(?:id:[^*]|tag:)/.test(value))
     const add = (mac: string | null, ip: string | null) =>
       site.addHost({
@@ -288,6 +294,7 @@ class DnsmasqReader {
   }
 }
 
+/** @throws FileRefused */
 function namesOf({ row, name: option, values: all }: Line): NameRecord[] {
   if (!/^(?:address|host-record|ptr-record)$/.test(option)) return []
   const values = option === 'address' ? (all[0]?.split('/') ?? []) : all
@@ -298,18 +305,9 @@ function namesOf({ row, name: option, values: all }: Line): NameRecord[] {
   const addresses = values
     .flatMap(value => addressIn(value) ?? [])
     .filter(ip => !/^(?:0\.0\.0\.0$|127\.|::1?$)/.test(ip))
-  requireFewPairs(row, addresses, names.length, 'names')
+  if (Math.min(addresses.length, names.length) > PAIRED_MAX) {
+    const lists = `more than ${PAIRED_MAX} addresses and more than ${PAIRED_MAX} names`
+    throw new RowRefused('file-too-large', row, ` has ${lists}; split it.`)
+  }
   return addresses.flatMap(ip => names.map(name => ({ row, ip, name })))
-}
-
-/** @throws FileRefused */
-function requireFewPairs(
-  row: number,
-  addresses: readonly string[],
-  count: number,
-  what: 'names' | 'MACs',
-): void {
-  if (Math.min(addresses.length, count) <= PAIRED_MAX) return
-  const lists = `more than ${PAIRED_MAX} addresses and more than ${PAIRED_MAX} ${what}`
-  throw new RowRefused('file-too-large', row, ` has ${lists}; split it.`)
 }
