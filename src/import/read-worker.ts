@@ -50,6 +50,8 @@ export type ReadAnswer =
 const MESSAGE_CHARACTERS_MAX = 2000
 /** A name that is found may make a reader ask for the next. */
 const LOOKUPS_MAX = 8
+const STACK_OVERFLOW_MESSAGE =
+  'The file is nested too deeply, or has a value or list that is too long; check that no closing quote is missing.'
 
 const { files: sizes, includedBytes, choices, otherCharactersMax } = workerData as ReadWork
 const files = sizes.map(({ name, length }) => ({ name, bytes: Buffer.alloc(length) }))
@@ -70,8 +72,14 @@ function readOnce(): Reading | FileRefused {
     return { packer, ...readFile(file, choices, packer.add, release, references) }
   } catch (error) {
     if (error instanceof FileRefused) return error
+    if (isStackOverflow(error)) return new FileRefused('file-too-large', STACK_OVERFLOW_MESSAGE)
     throw error
   }
+}
+
+/** V8 also throws this when a regular expression repeats a group millions of times. */
+function isStackOverflow(error: unknown): boolean {
+  return error instanceof RangeError && error.message.includes('call stack size')
 }
 
 /** @throws FileRefused, but not for a lack of rows that the names would give */

@@ -8,7 +8,7 @@ const EXCLAMATION_MARK = 33
 export function normalizeWord(text: string): string {
   const word = (ASCII.test(text) ? text : text.normalize('NFKC')).trim().toLowerCase()
   const last = word.charCodeAt(word.length - 1)
-  return last === DOT || last === EXCLAMATION_MARK ? word.replace(/[.!]+$/, '') : word
+  return last === DOT || last === EXCLAMATION_MARK ? word.replace(/(?<![.!])[.!]+$/, '') : word
 }
 
 /** Labels of a table's totals row. */

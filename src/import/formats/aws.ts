@@ -6,7 +6,7 @@ import type { RowEmitter } from '../row-emitter.js'
 import type { CloudPlace } from '../rows.js'
 import type { TextFormat } from './format.js'
 import { json } from './json.js'
-import { objectsIn, otherKeys, parseJson, stringIn, stringsIn } from './json-values.js'
+import { objectsIn, otherKeys, parseJson, stringIn, stringsIn, textIn } from './json-values.js'
 import { addNetwork, reserveForCloud } from './scopes.js'
 
 type Resource = { readonly [name: string]: unknown }
@@ -95,11 +95,13 @@ function readSubnet(
     vrf: hasSeveralVpcs && !hasSource ? vpc : null,
     ...(!hasSource && { cloudVrf: vpc }),
     ...(kind !== null && { cloud: { kind, vpc } }),
-    description: name === null ? null : String(name),
-    location: String(subnet.AvailabilityZone ?? subnet.ResourceRegion ?? '') || null,
-    tags: awsTags.filter(({ Key }) => Key !== 'Name').map(({ Key, Value }) => `${Key}=${Value}`),
+    description: name === null ? null : textIn(name),
+    location: textIn(subnet.AvailabilityZone ?? subnet.ResourceRegion) || null,
+    tags: awsTags
+      .filter(({ Key }) => Key !== 'Name')
+      .map(({ Key, Value }) => `${textIn(Key)}=${textIn(Value)}`),
     customFields: {
-      ...(id === undefined ? {} : { aws_id: String(id) }),
+      ...(id === undefined ? {} : { aws_id: textIn(id) }),
       ...(vpc === null ? {} : { aws_vpc: vpc }),
     },
   }

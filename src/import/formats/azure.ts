@@ -14,6 +14,7 @@ import {
   parseJson,
   stringIn,
   stringsIn,
+  textIn,
 } from './json-values.js'
 import { addNetwork, reserveForCloud } from './scopes.js'
 
@@ -55,7 +56,7 @@ function vnetOf(resource: JsonObject, index: number): Vnet {
   const [id, idName] = VNET_IN_ID.exec(stringIn(resource.id) ?? '') ?? []
   const name =
     (isVnet(resource) ? stringIn(resource.name) : null) ?? idName ?? stringIn(resource.name)
-  const nameInGroup = `${resource.resourceGroup ?? index + 1}/${name}`
+  const nameInGroup = `${textIn(resource.resourceGroup ?? index + 1)}/${name}`
   // Azure does not keep the case of an id the same in all responses.
   return { key: id?.toLowerCase() ?? nameInGroup, name, nameInGroup }
 }
@@ -119,7 +120,7 @@ function readResource(
   rows: RowEmitter,
 ): void {
   const tags = Object.entries(objectsIn(resource.tags)[0] ?? {}).map(
-    ([key, value]) => `${key}=${value}`,
+    ([key, value]) => `${key}=${textIn(value)}`,
   )
   for (const key of otherKeys(resource, READ_KEYS)) rows.unreadKeys.add(key)
   const id = stringIn(resource.id)

@@ -76,8 +76,8 @@ export function textFormatOf(text: string): TextFormat | undefined {
 /** Each pattern matches strings too, in its first group, since a comment does not begin inside one. */
 const comments = {
   xml: /(<!\[CDATA\[)|<!--[\s\S]*?(?:-->|$)/g,
-  json: /("(?:[^"\\\n]|\\.)*"?)|(?:\/\/|#).*|\/\*[\s\S]*?(?:\*\/|$)/g,
-  sql: /('(?:[^'\\]|\\.)*'?)|(?:--|#).*|\/\*[\s\S]*?(?:\*\/|$)/g,
+  json: /("[^"\\\n]*(?:\\.[^"\\\n]*)*"?)|(?:\/\/|#).*|\/\*[\s\S]*?(?:\*\/|$)/g,
+  sql: /('[^'\\]*(?:\\.[^'\\]*)*'?)|(?:--|#).*|\/\*[\s\S]*?(?:\*\/|$)/g,
   semicolon: /("[^"\n]*")|(?:;|(?<!\S)#).*/g,
   hash: /("[^"\n]*")|(?<![^\s;{}])#.*/g,
 }

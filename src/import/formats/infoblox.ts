@@ -167,7 +167,8 @@ const range =
     const description =
       [fields.get('name'), fields.get('comment')].filter(Boolean).join('\n') || null
     // Each exclusion is `first-last`, or `first-last/comment`.
-    const exclusions = fields.get('exclusion_ranges')?.match(/[\da-f.:]+ ?- ?[\da-f.:]+/gi) ?? []
+    const exclusions =
+      fields.get('exclusion_ranges')?.match(/(?<![\da-f.:])[\da-f.:]+ ?- ?[\da-f.:]+/gi) ?? []
     const holes = holesOf(
       exclusions.map(text => endsOfPool(row, text, '')),
       rows,

@@ -7,7 +7,7 @@ export type JsonObject = { readonly [name: string]: unknown }
  * The two patterns after this one match strings too, so that a comment marker or comma inside a string is left alone.
  * Strings and comments may be unterminated.
  */
-const STRING = /"(?:[^"\\\n]|\\.)*"?/.source
+const STRING = /"[^"\\\n]*(?:\\.[^"\\\n]*)*"?/.source
 const STRING_OR_COMMENT = new RegExp(`(${STRING})|(?://|#)[^\\n]*|/\\*[^]*?(?:\\*/|$)`, 'g')
 const STRING_OR_TRAILING_COMMA = new RegExp(`(${STRING})|,(?=\\s*[}\\]])`, 'g')
 
@@ -49,6 +49,11 @@ export function stringsIn(value: unknown): string[] {
 /** @returns null unless the value is a non-empty string */
 export function stringIn(value: unknown): string | null {
   return typeof value === 'string' && value !== '' ? value : null
+}
+
+/** Any value as text. `String` would throw for an object that has the key `toString`. */
+export function textIn(value: unknown): string {
+  return typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value ?? '')
 }
 
 export function isFilled(value: unknown): boolean {

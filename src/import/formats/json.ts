@@ -223,7 +223,11 @@ function sheetOf(name: string | null, objects: readonly JsonObject[]): Sheet {
   const tagKeys = new Set(keys.filter(key => meaningOf(key) === 'tags'))
   const lines = objects.map((object, at) => ({
     row: at + 1,
-    cells: keys.map(key => (tagKeys.has(key) ? tagsCellOf(object[key]) : cellOf(object[key]))),
+    cells: keys.map(key => {
+      // A key such as `constructor` would otherwise find an inherited value in the objects that lack it.
+      if (!Object.hasOwn(object, key)) return null
+      return tagKeys.has(key) ? tagsCellOf(object[key]) : cellOf(object[key])
+    }),
   }))
   return { name, rows: SheetRows.of([{ row: 0, cells: keys }, ...lines]) }
 }

@@ -1,10 +1,12 @@
 // phpIPAM's SQL dump. It also holds users and passwords: only the tables named here are read.
 // A `Record` is one table row, and its `row` is its line number in the dump.
-import { formatAddress } from '../../ledger/index.js'
+import { formatAddress, parseAddress } from '../../ledger/index.js'
+import { readMask } from '../cells/address-cell.js'
 import { cidrOf } from '../cells/cidr-cell.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { statusOf } from '../cells/status-words.js'
 import { readVlan } from '../cells/vlan-cell.js'
-import { uncoded } from '../clauses/clause.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import { NameList } from '../name-list.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { Fields } from '../rows.js'
@@ -22,12 +24,12 @@ const wantedTables = [
   'locations',
 ]
 /** phpIPAM's built-in address states by id, for dumps without an `ipTags` table. */
-const builtInStates: { readonly [id: string]: string } = {
-  1: 'offline',
-  2: 'used',
-  3: 'reserved',
-  4: 'dhcp',
-}
+const builtInStates: ReadonlyMap<string, string> = new Map([
+  ['1', 'offline'],
+  ['2', 'used'],
+  ['3', 'reserved'],
+  ['4', 'dhcp'],
+])
 
 /** Columns that only link rows. */
 const INTERNAL = /^(?:id|masterSubnetId)$/
@@ -93,7 +95,7 @@ export const phpipamDump: TextFormat = {
     for (const address of tables.get('ipaddresses') ?? []) {
       const subnet = subnets.get(address.get('subnetId') ?? '')
       const state = address.get('state') ?? '2'
-      const statusText = states.get(state)?.get('type') ?? builtInStates[state] ?? 'used'
+      const statusText = states.get(state)?.get('type') ?? builtInStates.get(state) ?? 'used'
       readAddressRecord(address, { vrf: vrfOf(subnet), word: statusText, devices, subnet }, rows)
       noteUnread('ipaddresses', [address], rows)
     }
@@ -136,12 +138,18 @@ function readAddressRecord(
   { vrf, word: statusText, devices, subnet }: AddressContext,
   rows: RowEmitter,
 ): void {
-  const ip = formatDecimalAddress(address.get('ip_addr'))
+  const written = formatDecimalAddress(address.get('ip_addr'))
+  const parsed = parseAddress(written)
+  if (parsed === null) {
+    rows.refuse(address.row, 'address', excerptOf(written), clause('row-bad-address'))
+    return
+  }
+  const ip = formatAddress(parsed.family, parsed.value)
   const hostname = address.get('hostname') ?? address.get('dns_name')
   const description =
     [address.get('description'), address.get('note')].filter(Boolean).join('\n') || null
   const status = statusOf(statusText)
-  const prefixLength = Number(subnet?.get('mask') || Number.NaN) || null
+  const prefixLength = readMask(subnet?.get('mask') ?? '', ip) || null
   if (status === 'reserved' && hostname === null && address.get('mac') === null) {
     rows.add(address.row, { type: 'reservation', vrf, ip, prefixLength, description })
     return
@@ -165,5 +173,6 @@ function readAddressRecord(
 function formatDecimalAddress(text: string | null): string {
   if (text === null || !/^\d{1,39}$/.test(text)) return text ?? ''
   const value = BigInt(text)
-  return value < 2n ** 32n ? formatAddress(4, value) : formatAddress(6, value % 2n ** 128n)
+  if (value >= 2n ** 128n) return text
+  return formatAddress(value < 2n ** 32n ? 4 : 6, value)
 }

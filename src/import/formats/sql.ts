@@ -19,12 +19,12 @@ export class Record {
 }
 
 const STATEMENT =
-  /^[ \t]*(?:(CREATE) TABLE(?: IF NOT EXISTS)?|(?:INSERT|REPLACE)(?: IGNORE| DELAYED| +)* INTO)\s+(?:[`"]?\w+[`"]?\.)?[`"]?(\w+)[`"]?\s*\(?/gim
+  /^[ \t]*(?:(CREATE) TABLE(?: IF NOT EXISTS)?|(?:INSERT|REPLACE)(?: IGNORE| DELAYED| )* INTO)\s+(?:[`"]?\w+[`"]?\.)?[`"]?(\w+)[`"]?\s*\(?/gim
 /** Blanks and comments. */
 const GAP = /(?:\s|\/\*(?:[^*]|\*(?!\/))*\*\/|(?:--|#)[^\n]*\n)*/.source
 /** A string, which may follow a character set (`_binary`) or a letter (`b`, `x`, `n`); or a bare word, such as `NOW()`. */
 const LITERAL =
-  /(?:_\w+\s*)?(?:([bxn]?)('(?:[^'\\]|\\[\s\S]|'')*'|"(?:[^"\\]|\\[\s\S]|"")*")|([\w.+-]+(?:\(\))?))/
+  /(?:_\w+\s*)?(?:([bxn]?)('[^'\\]*(?:(?:\\[\s\S]|'')[^'\\]*)*'|"[^"\\]*(?:(?:\\[\s\S]|"")[^"\\]*)*")|([\w.+-]+(?:\(\))?))/
     .source
 const VALUE = new RegExp(`${GAP}${LITERAL}${GAP}([,)])`, 'iy')
 const TUPLE_START = new RegExp(`${GAP}(?:,${GAP})?\\(`, 'y')
@@ -152,16 +152,10 @@ function textOf([, letter = '', quoted, bare = '']: RegExpExecArray): string {
 /** Maps offsets to line numbers; must be called with increasing offsets. */
 function lineCounter(text: string): (at: number) => number {
   let line = 1
-  let lineStart = 0
+  // One line of a dump may have thousands of rows, so its end is searched for only once.
+  let lineEnd = text.indexOf('\n')
   return at => {
-    for (
-      let next = text.indexOf('\n', lineStart);
-      next >= 0 && next < at;
-      next = text.indexOf('\n', lineStart)
-    ) {
-      line++
-      lineStart = next + 1
-    }
+    for (; lineEnd >= 0 && lineEnd < at; lineEnd = text.indexOf('\n', lineEnd + 1)) line++
     return line
   }
 }

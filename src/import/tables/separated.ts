@@ -32,7 +32,7 @@ export function readDelimitedText(text: string): DelimitedSheet {
     preamble === null ? 0 : text.slice(0, lastBlankLineEnd + 1).split('\n').length - 1
   const separator = preamble?.[1] ?? separatorOf(body)
   // Without a delimiter, try columns that are aligned or separated by spaces.
-  const spacedRows = separator === null ? (readAligned(body) ?? readSpaced(body)) : null
+  const spacedRows = separator === null ? spacedRowsOf(body) : null
   const parsedRows = spacedRows === null ? split(body, separator ?? ',') : SheetRows.of(spacedRows)
   const rows =
     droppedLines === 0
@@ -47,6 +47,10 @@ export function readDelimitedText(text: string): DelimitedSheet {
 function drawnRows(text: string): SheetRow[] {
   if (lineCount(text) > ROWS_MAX) throw tooManyRows()
   return readDrawn(text).map(withinWidth)
+}
+
+function spacedRowsOf(text: string): SheetRow[] | null {
+  return (readAligned(text) ?? readSpaced(text))?.map(withinWidth) ?? null
 }
 
 /** @returns null if no delimiter is found */

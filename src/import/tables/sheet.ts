@@ -51,7 +51,7 @@ export function textOf(cell: Cell | undefined): string {
   }
   if (cell === null || cell === undefined) return ''
   if (typeof cell === 'number') return String(cell)
-  return Number.isNaN(cell.getTime()) ? '' : cell.toISOString().replace(/T00:00:00.000Z$/, '')
+  return cell.toISOString().replace(/T00:00:00.000Z$/, '')
 }
 
 /** Removes spreadsheet escapes: `="10.0.0.1"` prevents reformatting, and `'=…` prevents evaluation. */

@@ -36,6 +36,8 @@ type RawSheet = {
 /** The index of a sheet's first row (`top`), and the values of its merged cells (see `mergedValuesOf`). */
 type Layout = { readonly top: number; readonly merged: ReadonlyMap<number, Map<number, Cell>> }
 
+const ERROR_TEXT = '#ERROR'
+
 /** Every ZIP-based workbook contains one of these. */
 const markerFiles = ['xl/workbook.xml', 'xl/workbook.bin', 'content.xml']
 
@@ -60,13 +62,20 @@ export function readWorkbook(bytes: Buffer): Sheet[] {
   )
   return sheets.map(({ name, data }, at) => {
     const { top, merged } = layouts[at] ?? { top: 0, merged: new Map() }
-    const rows = (data as Cell[][]).map((cells, index) => ({
+    const rows = (data as unknown[][]).map((cells, index) => ({
       row: top + index + 1,
-      cells: Array.from(cells, cell => (typeof cell === 'boolean' ? String(cell) : (cell ?? null))),
+      cells: Array.from(cells, cellOf),
       above: merged.get(top + index) ?? null,
     }))
     return { name, rows: SheetRows.of(rows) }
   })
+}
+
+/** A large number in a cell that is formatted as a date gives an invalid date. */
+function cellOf(value: unknown): Cell {
+  if (typeof value === 'number' || value instanceof Date)
+    return Number.isNaN(Number(value)) ? ERROR_TEXT : value
+  return value === null || value === undefined ? null : String(value)
 }
 
 /**
@@ -86,7 +95,7 @@ function layoutOf(sheet: RawSheet, sheetIndex: number): Layout {
       if (isOwn && cell?.r?.includes('\n')) cell.v = withCarriageReturns(String(cell.v), cell.r)
       if (cell?.t !== 'e') continue
       cell.t = 's'
-      cell.v = cell.v === undefined && cell.f !== undefined ? `=${cell.f}` : (cell.w ?? '#ERROR')
+      cell.v = cell.v === undefined && cell.f !== undefined ? `=${cell.f}` : (cell.w ?? ERROR_TEXT)
     }
   return { top: s.r, merged: mergedValuesOf(sheet, { s, e }) }
 }
@@ -106,7 +115,7 @@ function mergedValuesOf(sheet: RawSheet, area: Area): Map<number, Map<number, Ce
     if (cell?.v === undefined) continue
     for (let row = s.r + 1; row <= Math.min(e.r, area.e.r); row++) {
       const cells = merged.get(row) ?? new Map<number, Cell>()
-      merged.set(row, cells.set(s.c - area.s.c, cell.v as Cell))
+      merged.set(row, cells.set(s.c - area.s.c, cellOf(cell.v)))
     }
   }
   return merged

@@ -8,7 +8,7 @@ import {
   parseAddress,
 } from '../../../ledger/index.js'
 import { aggregateMarker, firstAtOrAfter, rangeMarker, storedFieldsOf } from '../../../lib/index.js'
-import { readAddress } from '../../cells/address-cell.js'
+import { rangeOf, readAddress, readMask } from '../../cells/address-cell.js'
 import { cidrOf } from '../../cells/cidr-cell.js'
 import { clause } from '../../clauses/clause.js'
 import { prefixContaining } from '../../plan/networks/networks.js'
@@ -92,7 +92,7 @@ class AddressSpace {
     ])
     const stored = { ...vrf, ...Object.fromEntries(targets) }
     const notes =
-      name === (vrf.name ?? '') ? [] : [clause('row-vrf-name-taken', { name: `${vrf.name}` })]
+      name === (vrf.name ?? '') ? [] : [clause('row-vrf-name-taken', { name: vrf.name ?? '' })]
     this.rows.add(
       row,
       { type: 'vrf', name, isKnownByRd: true, ...commonFieldsOf(stored, storedFieldsOf.vrf) },
@@ -122,7 +122,12 @@ class AddressSpace {
   range(row: number, range: NetboxObject): void {
     const [from, to] = [addressIn(range.start_address), addressIn(range.end_address)]
     if (from === null || to === null) {
-      this.rows.refuse(row, 'range', String(range.start_address), clause('row-bad-end'))
+      this.rows.refuse(row, 'range', range.start_address ?? '', clause('row-bad-end'))
+      return
+    }
+    const ends = rangeOf(from.ip, to.ip, null)
+    if (ends.kind === 'unclear') {
+      this.rows.refuse(row, 'range', `${from.ip}-${to.ip}`, ...ends.reason)
       return
     }
     const { network, ...fields } = this.#placed(range, from)
@@ -164,7 +169,7 @@ class AddressSpace {
         ...this.#held.get(object),
         ...(inside && insideIp && { natInside: { vrf: this.#vrfOf(inside), ip: insideIp } }),
       },
-      nat && !insideIp ? [clause('row-no-nat', { address: `${nat.address}` })] : [],
+      nat && !insideIp ? [clause('row-no-nat', { address: nat.address ?? '' })] : [],
     )
   }
 
@@ -211,5 +216,7 @@ function addressIn(text = '') {
   const ip = readAddress(written)
   const address = ip === null ? null : parseAddress(ip)
   if (ip === null || address === null) return null
-  return { ...address, ip, prefixLength: Number(length ?? addressBits(address.family)) }
+  const prefixLength =
+    length === undefined ? addressBits(address.family) : readMask(length, written)
+  return prefixLength === null ? null : { ...address, ip, prefixLength }
 }

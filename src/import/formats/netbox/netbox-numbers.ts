@@ -83,11 +83,8 @@ export class NetboxNumbers {
     kind: 'vlan' | 'asn',
     names: ReadonlyMap<string, string>,
   ): void {
-    const {
-      start = pool.min_vid ?? 1,
-      end = pool.max_vid ?? VID_MAX,
-      vid_ranges: ranges = [[start, end]],
-    } = pool
+    const { start = pool.min_vid ?? 1, end = pool.max_vid ?? VID_MAX } = pool
+    const ranges = pool.vid_ranges?.length ? pool.vid_ranges : [[start, end]]
     const [first, last] = [Math.min(...ranges.flat()), Math.max(...ranges.flat())]
     const name = names.get(identityOf(pool)) ?? ''
     const numbers = {
@@ -100,7 +97,7 @@ export class NetboxNumbers {
     const notes = [
       ...(ranges.length > 1 ? [clause('row-ranges-joined', { range: `${first}-${last}` })] : []),
       ...(pool.scope && !siteOf(pool)
-        ? [clause('row-scope-left-out', { name: `${pool.scope.name}` })]
+        ? [clause('row-scope-left-out', { name: pool.scope.name ?? '' })]
         : []),
     ]
     const labels = { name, title: pool.name ?? null, slug: pool.slug ?? name }
@@ -112,7 +109,7 @@ export class NetboxNumbers {
       pool: this.#poolOf(vlan),
       ...(!vlan.group && { hiddenPool: hiddenVlanPool(vlan.site?.slug) }),
     }
-    this.#number(row, vlan, { kind: 'vlan', value: `${vlan.vid}`, ...place })
+    this.#number(row, vlan, { kind: 'vlan', value: `${vlan.vid ?? ''}`, ...place })
   }
 
   #target(row: number, { name: value = '', ...target }: NetboxObject): void {

@@ -5,6 +5,7 @@ import type { RowEmitter } from '../../row-emitter.js'
 import type { TextFormat } from '../format.js'
 import { parseJson } from '../json-values.js'
 import { addressSpaceReaders } from './netbox-addresses.js'
+import { checkedDownload } from './netbox-download.js'
 import { NetboxNumbers } from './netbox-numbers.js'
 import {
   commonFieldsOf,
@@ -13,14 +14,6 @@ import {
   type Reader,
   siteOf,
 } from './netbox-objects.js'
-
-type Download = {
-  readonly netbox: Lists
-  /** How many objects NetBox has of the kinds that are not stored here. */
-  readonly not_kept?: { readonly [endpoint: string]: number }
-  /** The endpoints that the token may not read. */
-  readonly forbidden?: readonly string[]
-}
 
 /** A site may have tags and a tenant, and an undo deletes in reverse order. */
 const cataloguePaths = Object.entries({ tag: 'extras/tags', ...referencePaths }) as [
@@ -32,7 +25,7 @@ export const netboxApi: TextFormat = {
   kind: 'netbox',
   recognizes: text => /^\s*\{\s*"netbox"\s*:/.test(text),
   read(text, rows) {
-    const { netbox, not_kept: notKept = {}, forbidden = [] } = parseJson(text) as Download
+    const { netbox, not_kept: notKept = {}, forbidden = [] } = checkedDownload(parseJson(text))
     const numbers = new NetboxNumbers(netbox, rows)
     const readers = [
       ...catalogueReaders(netbox, rows),
