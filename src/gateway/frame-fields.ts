@@ -1,8 +1,11 @@
 // Helpers for the messages (frames) that forward requests between nodes. Each is a MessagePack array of four fields.
 import { Packr } from 'msgpackr'
 
-/** `useRecords: false` turns off msgpackr's shared structures, so each frame can be decoded on its own. */
-export const packr = new Packr({ useRecords: false })
+/**
+ * Records are off, so each frame can be decoded on its own. References (`structuredClone`) are refused, because with
+ * them a few hundred bytes can describe a value of any size.
+ */
+export const packr = new Packr({ useRecords: false, structuredClone: false })
 
 /** Maximum length of a list in a frame. */
 export const FRAME_LIST_MAX = 1024

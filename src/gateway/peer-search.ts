@@ -23,6 +23,8 @@ const QUERY_TIMEOUT_MS = 10_000
 const RETRY_PAUSE_MS = 500
 /** The limit after compression. It equals that of forwarded commands, because Raft messages share the link. */
 const PAYLOAD_BYTES_MAX = 1 << 20
+/** Without this limit, a frame of the largest size could inflate to gigabytes. */
+const INFLATED_BYTES_MAX = 128 << 20
 
 /** With a null `query`, this is a probe, which only asks whether the member could answer. */
 type Request = {
@@ -172,5 +174,5 @@ function encode(value: SearchIndexQuery | SearchIndexAnswer): Promise<Uint8Array
 }
 
 async function decode<Value>(bytes: Uint8Array): Promise<Value> {
-  return deserialize(await promisify(inflateRaw)(bytes))
+  return deserialize(await promisify(inflateRaw)(bytes, { maxOutputLength: INFLATED_BYTES_MAX }))
 }

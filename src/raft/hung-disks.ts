@@ -1,7 +1,8 @@
 // Lets a node tell its leader that its disk hangs. The leader cannot see that for itself unless an entry is waiting,
 // because a heartbeat is answered without the disk.
-import { Packr } from 'msgpackr'
+
 import type { NodeId } from './core/index.js'
+import { packr } from './frame-packr.js'
 import type { Transport } from './ports.js'
 
 /** Frame type. Lower numbers are used by other messages on the same link. */
@@ -9,8 +10,6 @@ const DISK_NOTICE = 24
 /** A notice may be lost, so it is repeated while the disk hangs, and expires unless it is. */
 const REPEAT_MS = 2_000
 const VALID_MS = 7_000
-
-const packr = new Packr({ useRecords: false })
 
 export class HungDisks {
   readonly #transport: Pick<Transport, 'sendApplication'>

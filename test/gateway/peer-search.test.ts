@@ -1,7 +1,11 @@
 // Which member answers a query for a node without a search index, and from which revision.
 import { randomBytes } from 'node:crypto'
 import { setImmediate } from 'node:timers/promises'
+import { serialize } from 'node:v8'
+import { constants, deflateRawSync } from 'node:zlib'
+import { packr } from '../../src/gateway/frame-fields.js'
 import { PeerSearch } from '../../src/gateway/index.js'
+import { deferred } from '../../src/lib/index.js'
 import { AppliedWaiters } from '../../src/raft/applied-waiters.js'
 import type { SearchIndexAnswer } from '../../src/store/index.js'
 import { SimClock } from '../support/sim-clock.js'
@@ -99,4 +103,24 @@ t.test('if all are building, the first to finish answers a query that waits', as
   third.hasIndex = true
   await clock.run(1000)
   t.strictSame(await pending, [3])
+})
+
+t.test('a query that inflates beyond the limit is declined', async t => {
+  const { asker, second } = cluster()
+  // Compressed blocks that end in a full flush can be repeated. The last two bytes end the stream.
+  const block = (bytes: Buffer) => deflateRawSync(bytes, { finishFlush: constants.Z_FULL_FLUSH })
+  const padding = block(Buffer.alloc(1 << 20))
+  const answerTo = (megabytes: number): Promise<unknown> => {
+    const blocks = [block(serialize(question)), ...Array(megabytes).fill(padding), Buffer.of(3, 0)]
+    const answer = deferred<unknown>()
+    asker.search.onFrame = (_, frame) => {
+      answer.resolve(packr.unpack(frame)[3])
+      return true
+    }
+    const request = { part: 'history', minRevision: REVISION, query: Buffer.concat(blocks) }
+    second.search.onFrame(1, packr.pack([22, 1, 1, request]))
+    return answer.promise
+  }
+  t.has(await answerTo(1), { revision: REVISION })
+  t.equal(await answerTo(129), 'declined')
 })

@@ -1,7 +1,8 @@
 // The history report that nodes exchange: the sender's progress and what it remembers of the receiver's. Nodes
 // compare them to detect a disk that has lost data, such as one restored from an older backup.
-import { Packr } from 'msgpackr'
+
 import type { EntryId, Index, Term } from '../core/index.js'
+import { packr } from '../frame-packr.js'
 import { isCount } from '../ws-transport/identity.js'
 
 export type HistoryReport = {
@@ -34,8 +35,6 @@ const REPORT = 13
 /** High nibble of a msgpack fixarray header (fewer than 16 elements). */
 const FIXARRAY = 0x90
 const HASH_BYTES = 32
-
-const packr = new Packr({ useRecords: false })
 
 /** Must be cheap, because it is called for every non-Raft frame. */
 export function isReport(frame: Uint8Array): boolean {

@@ -1,8 +1,8 @@
 // Frames of a snapshot stream. The sender sends an offer and then chunks, and the receiver acknowledges each with
 // the number of bytes that it has so far.
 import { crc32c } from '@node-rs/crc32'
-import { Packr } from 'msgpackr'
 import type { SnapshotMessage } from '../core/index.js'
+import { packr } from '../frame-packr.js'
 import type { SnapshotHeader } from '../ports.js'
 import { isCount } from '../ws-transport/identity.js'
 import {
@@ -39,9 +39,6 @@ export type SnapshotReply =
   /** The snapshot is installed, or was not needed. */
   | { readonly type: 'done' }
   | { readonly type: 'refused'; readonly reason: string }
-
-/** `useRecords: false` turns off msgpackr's shared structures, so each frame can be decoded on its own. */
-const packr = new Packr({ useRecords: false })
 
 export function encodeOffer(message: SnapshotMessage, header: SnapshotHeader): Uint8Array {
   // `header.mark` identifies the last entry in the snapshot.

@@ -1,0 +1,39 @@
+// With MessagePack's references, a few hundred bytes can describe a value of any size, so no frame may contain one.
+import { Packr } from 'msgpackr'
+import { unpackFrame } from '../../../src/gateway/frame-fields.js'
+import { decodeReport } from '../../../src/raft/disk-rollback/report.js'
+import { HungDisks } from '../../../src/raft/hung-disks.js'
+import { decodeSnapshotReply } from '../../../src/raft/snapshots/frames.js'
+import { decodeFrame } from '../../../src/raft/ws-transport/frame-codec.js'
+import { t } from '../../support/tap.js'
+
+const shared: number[] = []
+const repeated = [shared, shared]
+
+function readEach(packr: Packr): Readonly<Record<string, boolean>> {
+  const succeeds = (read: () => unknown): boolean => {
+    try {
+      return read() !== null
+    } catch {
+      return false
+    }
+  }
+  const disks = new HungDisks({ sendApplication: () => {} })
+  disks.onFrame(1, packr.pack([24, true, repeated]), 0)
+  const report = [13, 2, 5, 2, Buffer.alloc(32), true, 6, 2, 4, 2, 6, 2, repeated]
+  const snapshot = [8, 1, 1, 1, 1, [1], shared, shared, shared, false]
+  return {
+    gateway: unpackFrame(packr.pack([5, 1, 1, repeated])) !== null,
+    report: decodeReport(packr.pack(report)) !== null,
+    diskNotice: disks.has(1),
+    snapshotReply: succeeds(() => decodeSnapshotReply(packr.pack([5, repeated]))),
+    raft: succeeds(() => decodeFrame(packr.pack([snapshot]), { from: 1, to: 2 })),
+  }
+}
+
+t.test('a frame is refused if a repeated value is written as a reference', async t => {
+  for (const structuredClone of [false, true]) {
+    const results = readEach(new Packr({ useRecords: false, structuredClone }))
+    for (const [name, isRead] of Object.entries(results)) t.equal(isRead, !structuredClone, name)
+  }
+})
