@@ -79,7 +79,8 @@ export function decodeHeader(line: Buffer): BackupHeader {
       'This is not an ipam backup: it does not start with a backup header line.',
     )
   }
-  if (value === null) throw headerDamaged(line)
+  if (value === null || typeof format !== 'number' || line.length >= HEADER_BYTES_MAX)
+    throw headerDamaged(line)
   if (format !== BACKUP_FORMAT) {
     throw new BackupDamagedError(
       'format-unknown',
@@ -126,12 +127,11 @@ export function encodeTrailer(headerHash: string, chunkHashes: readonly string[]
   return Buffer.from(`${JSON.stringify({ head: headerHash, chunks: chunkHashes, sum })}\n`)
 }
 
-/** The trailer's length depends only on the number of chunks. */
+/** The trailer's length. It is calculated without building one, because the count comes from an unverified header. */
 export function trailerBytes(numberOfChunks: number): number {
-  return encodeTrailer(
-    EMPTY_DIGEST,
-    Array.from({ length: numberOfChunks }, () => EMPTY_DIGEST),
-  ).length
+  const hashBytes = numberOfChunks * JSON.stringify(EMPTY_DIGEST).length
+  const commaBytes = Math.max(0, numberOfChunks - 1)
+  return encodeTrailer(EMPTY_DIGEST, []).length + hashBytes + commaBytes
 }
 
 /** @returns the hashes of the header (`head`) and of the `chunks`; null if any byte of the trailer is corrupt */
@@ -142,6 +142,7 @@ export function decodeTrailer(
   if (value === null) return null
   const { head, chunks } = value
   if (typeof head !== 'string' || !Array.isArray(chunks)) return null
+  if (!chunks.every(chunk => typeof chunk === 'string')) return null
   return encodeTrailer(head, chunks).equals(line) ? { head, chunks } : null
 }
 
@@ -152,7 +153,7 @@ export function sha256(bytes: Uint8Array): string {
 const EMPTY_DIGEST = sha256(new Uint8Array(0))
 
 /** A checksum of the checksums, which protects the trailer itself. */
-function trailerChecksum(headerHash: string, chunkHashes: readonly unknown[]): string {
+function trailerChecksum(headerHash: string, chunkHashes: readonly string[]): string {
   return sha256(Buffer.from([headerHash, ...chunkHashes].join('\n')))
 }
 

@@ -2,7 +2,6 @@
 // A backup is a header line, the state (an SQLite database), and a trailer line. The trailer has the SHA-256 of the
 // header (`head`) and of each chunk of the state (`chunks`).
 import { createHash, type Hash } from 'node:crypto'
-import { assert } from '../lib/index.js'
 import { BackupDamagedError } from './backup-damaged-error.js'
 import {
   type BackupHeader,
@@ -134,10 +133,12 @@ export class BackupReader {
         `The backup is damaged between bytes ${first} and ${last}: the SHA-256 of that part of the state does not match.`,
       )
     }
-    assert(
-      this.#stateHash.digest('hex') === header.stateSha256,
-      'if every part matches its checksum, the whole state does',
-    )
+    if (this.#stateHash.digest('hex') !== header.stateSha256) {
+      throw new BackupDamagedError(
+        'damaged',
+        `The backup is damaged between bytes 0 and ${stateEnd - 1}: the state does not have the SHA-256 that the first line gives.`,
+      )
+    }
   }
 
   #addToLine(bytes: Uint8Array): void {

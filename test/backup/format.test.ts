@@ -2,6 +2,7 @@
 // detected and located.
 import { createHash } from 'node:crypto'
 import fc from 'fast-check'
+import { encodeHeader, encodeTrailer, sha256 } from '../../src/backup/format.js'
 import {
   BackupDamagedError,
   type BackupHeader,
@@ -142,4 +143,23 @@ t.test('the error locates the damage', async t => {
   t.match(damageOf(Buffer.alloc(0)), { code: 'no-backup', message: 'The backup is empty.' })
   t.match(damageOf(Buffer.from('{"ipam_backup":2}\n')), { code: 'format-unknown' })
   t.end()
+})
+
+t.test('an edited header or trailer is refused with its cause', async t => {
+  const state = sampleState(10)
+  const header = encodeHeader(factsOf(state)).toString()
+  const withChecksums = (line: string): Buffer => {
+    const trailer = encodeTrailer(sha256(Buffer.from(line)), [sha256(state)])
+    return Buffer.concat([Buffer.from(line), state, trailer])
+  }
+  const edited = (from: RegExp, to: string) => damageOf(withChecksums(header.replace(from, to)))
+  for (const bytes of [1e14, Number.MAX_SAFE_INTEGER])
+    t.match(edited(/"state_bytes":10/, `"state_bytes":${bytes}`), { code: 'truncated' })
+  t.match(edited(/[0-9a-f]{64}/, '0'.repeat(64)).message, /does not have the SHA-256/)
+  for (const format of ['{}', '{"toString":0}'])
+    t.match(edited(/1/, format).message, /its first line has been altered/)
+  t.match(edited(/}/, `}${' '.repeat(4096)}`).message, /its first line has been altered/)
+  const file = withChecksums(header).toString('latin1')
+  const noHash = file.replace(`["${sha256(state)}"]`, `[${'{"toString":0}'.padEnd(66)}]`)
+  t.match(damageOf(Buffer.from(noHash, 'latin1')).message, /its checksums have been altered/)
 })
