@@ -56,6 +56,7 @@ export {
   readStateFile,
   resetStateForNewCluster,
 } from './restore/new-cluster-state.js'
+export { originFindings } from './restore/origin-findings.js'
 export type { SealedKind, SealedValue } from './restore/sealed-values.js'
 export {
   inspectSealedValues,

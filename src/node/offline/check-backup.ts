@@ -9,8 +9,10 @@ import {
   checkStateFile,
   checkStateInThread,
   migrateStateFile,
+  originFindings,
 } from '../../store/index.js'
 import { createCheckFolder, keepSqliteFilesIn, writableDirectory } from '../temporary-files.js'
+import { asStateError } from './backup-errors.js'
 import { extractBackup } from './extract-backup.js'
 
 /** For a smaller state, a thread would cost more memory than it saves. */
@@ -35,7 +37,7 @@ export async function checkBackup(file: string): Promise<BackupReport> {
 
 /**
  * Migrates a backup from an older release first, as the daemon would.
- * @throws a readable error for one from a newer release, whose rules this program cannot judge
+ * @throws a readable error if the state cannot be read, or is from a newer release, whose rules this program cannot judge
  */
 export async function checkExtracted(
   path: string,
@@ -43,14 +45,23 @@ export async function checkExtracted(
 ): Promise<CheckReport> {
   // A migration may sort a large table, and the system's temporary directory may be small or read-only.
   keepSqliteFilesIn(dirname(path))
+  const report = await migrateAndCheck(path, options).catch((error: Error) => {
+    throw asStateError(error)
+  })
+  const version = report.commandVersion
+  if (typeof version !== 'number' || version <= COMMAND_VERSION) return report
+  throw new Error(
+    `The backup has command version ${version}, and this program knows versions up to ${COMMAND_VERSION}: use the version of ipam that wrote it, or a newer one.`,
+  )
+}
+
+async function migrateAndCheck(path: string, options: CheckOptions): Promise<CheckReport> {
   migrateStateFile(path)
   const isSmall = (await stat(path)).size < THREAD_FROM_BYTES
   const report = isSmall
     ? checkStateFile(path, options)
     : await checkStateInThread({ path, ...options })
-  const version = report.commandVersion ?? 1
-  if (version <= COMMAND_VERSION) return report
-  throw new Error(
-    `The backup has command version ${version}, and this program knows versions up to ${COMMAND_VERSION}: use the version of ipam that wrote it, or a newer one.`,
-  )
+  if (!report.ok) return report
+  const findings = originFindings(path)
+  return { ...report, ok: findings.length === 0, findings }
 }

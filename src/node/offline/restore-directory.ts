@@ -194,6 +194,10 @@ export async function restoreState(
   const header = await extractBackup(file, path)
   const report = await checkExtracted(path, { skipHash: true })
   if (!report.ok) throw new Error(damagedMessage(report))
+  if (report.clusterUuid === null)
+    throw new Error(
+      'The state in the backup never belonged to a cluster, and nothing was restored.',
+    )
   const clusterUuid = randomUUID()
   const oldCluster = oldClusterOf(readStateFile(path), 'restored')
   const identity = changeIdentity(freshIdentity(nodeId, clusterUuid), {

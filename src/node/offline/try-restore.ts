@@ -1,8 +1,9 @@
 // Finds out whether a backup would restore, by restoring its state into a temporary directory.
 import { rm, stat } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import { assertDiskSpace, NoRoomError, systemDiskSpace } from '../../store/index.js'
+import { assertDiskSpace, systemDiskSpace } from '../../store/index.js'
 import { createCheckFolder } from '../temporary-files.js'
+import { saysNothingOfBackup } from './backup-errors.js'
 import { restoreState } from './restore-directory.js'
 
 export type RestoreVerdict =
@@ -13,10 +14,6 @@ export type RestoreVerdict =
     }
   /** null: this program or this machine cannot tell. */
   | { readonly restorable: false | null; readonly reason: string }
-
-/** Errors of a program that is older than the backup, or lacks SQLite. */
-const PROGRAM_UNFIT = /this program knows|SQLite is not compiled/
-const MACHINE_CODES = /^ERR_WORKER_|^SQLITE_(?:FULL|IOERR|CANTOPEN|NOMEM|BUSY|READONLY)/
 
 /** Needs as much space beside the file as the file takes. Never throws. */
 export async function tryRestore(file: string, disk = systemDiskSpace): Promise<RestoreVerdict> {
@@ -43,10 +40,4 @@ export function assertRoomForTrial(
   disk = systemDiskSpace,
 ): Promise<void> {
   return assertDiskSpace(disk, { what: `a trial restore in ${path}`, path, bytes })
-}
-
-function saysNothingOfBackup(error: NodeJS.ErrnoException): boolean {
-  if (error instanceof NoRoomError || error.syscall !== undefined) return true
-  if (MACHINE_CODES.test(error.code ?? '') || PROGRAM_UNFIT.test(error.message)) return true
-  return error.cause instanceof Error && saysNothingOfBackup(error.cause)
 }

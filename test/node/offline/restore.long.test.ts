@@ -9,7 +9,7 @@ import { loadConfig, type OptionKey } from '../../../src/config/index.js'
 import { checkBackup, checkDirectory, openNode, restoreDirectory } from '../../../src/node/index.js'
 import { DataDirectory, readIdentity } from '../../../src/raft/index.js'
 import { REVISIONS_SKIPPED, readOfflineState } from '../../../src/store/index.js'
-import { openDatabase } from '../../../src/store/open.js'
+import { openDatabase, withDatabase } from '../../../src/store/open.js'
 import { temporaryDirectory } from '../../store/support.js'
 import { projectRoot } from '../../support/processes.js'
 import { t } from '../../support/tap.js'
@@ -138,6 +138,25 @@ t.test(
     t.same(readdirSync(empty), ['lost+found'])
   },
 )
+
+t.test('damage that the history does not cover is reported, and is not restored', async t => {
+  const edited = (sql: string) =>
+    makeBackup(t, path => withDatabase(path, 'write', db => db.exec(sql)))
+  const restore = (file: string) =>
+    restoreDirectory({ file, directory: temporaryDirectory(t), nodeId: 1 })
+  const noUuid = await edited("UPDATE state SET cluster = json_set(cluster, '$.clusterUuid', 5)")
+  const message = 'The cluster identity of the state is invalid.'
+  t.match((await checkBackup(noUuid)).state, { ok: false, findings: [{ message }] })
+  await t.rejects(restore(noUuid), {
+    message: /nothing was restored: columns: The cluster identity/,
+  })
+  await t.rejects(restore(await edited('UPDATE state SET cluster = NULL')), {
+    message: /never belonged to a cluster/,
+  })
+  await t.rejects(checkBackup(await edited('UPDATE claims SET family = 1')), {
+    message: /^The state in the backup cannot be read: /,
+  })
+})
 
 t.test(
   'a backup from an older version whose clock was a hundred years ahead is corrected',
