@@ -73,7 +73,10 @@ t.test('an undo never overwrites a later change, and a refusal says why', async 
   const harness = await start(t)
   await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' })
   const networkCreated = await lastRevision(harness)
-  t.match(await undo(harness, networkCreated), { status: 409, json: { reason: 'not-undoable' } })
+  t.match(await undo(harness, networkCreated), {
+    status: 409,
+    json: { reason: 'not-undoable', error: /it created a network or pool; delete that instead/ },
+  })
   await harness.call('POST', PATH, { network_id: 'net-1' })
   const allocated = await lastRevision(harness)
   await harness.call('PATCH', `${PATH}/alloc-1`, { hostname: 'web' })

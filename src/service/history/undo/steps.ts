@@ -67,9 +67,7 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
     case 'allocation':
       return undoAllocation(change, context)
     case 'network':
-      return change.before === null || change.after === null
-        ? 'creating or deleting a network is not reversible'
-        : undoScopeAndEdit(change)
+      return undoNetwork(change)
     case 'range':
       return undoRange(change)
     case 'reservation':
@@ -130,6 +128,14 @@ function isNewHiddenPool({ entity, before, after }: NetChange): boolean {
 /** Whether the reservation is for a single address, not a CIDR, and lies in a network. */
 function isAddressInNetwork(reservation: Image | null): boolean {
   return typeof reservation?.network_id === 'number' && reservation.cidr === undefined
+}
+
+function undoNetwork(change: NetChange): readonly UndoStep[] | Why {
+  const { before, after } = change
+  if (before === null) return 'it created a network or pool; delete that instead'
+  // No step restores a network. The ledger has its own command for the deletions that can be undone.
+  if (after === null) return because('undo-deleted', { cidr: String(before.cidr) })
+  return undoScopeAndEdit(change)
 }
 
 function undoAllocation(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
