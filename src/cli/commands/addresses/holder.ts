@@ -1,6 +1,7 @@
 // ipam holder, and the option --holder of the commands that allocate and release.
 import { Command } from 'commander'
 import type { Api, Client } from '../../../client/index.js'
+import { counted } from '../../confirm.js'
 import { contextOf, type ProcessIo, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { findHost, isHostName } from '../../host-names.js'
@@ -59,7 +60,9 @@ export async function letGo(
   const body = { name, ip: host?.ip ?? ip, network_id, ...place }
   const answer = await client.call({ method: 'POST', path: `${PATH}/release`, body })
   await show(output, answer, ({ released }) =>
-    released === 0 ? `${name} has nothing to let go of.` : `${name} let go of ${released}.`,
+    released === 0
+      ? `${name} has nothing to release.`
+      : `${name} released ${counted(released, 'allocation')}.`,
   )
 }
 
