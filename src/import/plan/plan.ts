@@ -13,6 +13,7 @@ import { RefusedNetworks } from './networks/refused-networks.js'
 import { Planner } from './planner.js'
 import { placeVpcs } from './sources/vpc-placement.js'
 import type { PlannedRow, PlanningState, PlanOptions } from './types.js'
+import { UnreadValues } from './unread-values.js'
 
 const defaultOptions: PlanOptions = { vrf: DEFAULT_VRF_NAME, existing: 'fill' }
 
@@ -53,9 +54,13 @@ export function* makePlan(
   const rows = vpcs?.rows ?? (yield* separateReservedClouds(fileRows, state, vrf))
   const planner = new Planner(rows, state, options, refusedNetworks, siteNames)
   const mentions = new Mentions(planner.addresses, keeping.mentioned)
-  // A source makes no import reservations, so it need not look for mentioned addresses.
-  const finishRows = (row: ItemRow, planned: Iterable<PlannedRow>): Iterable<PlannedRow> =>
-    planner.source?.withMarks(vrfOf(row), planned) ?? mentions.watch(row, vrfOf(row), planned)
+  const unreadValues = new UnreadValues()
+  const finishRows = (row: ItemRow, planned: Iterable<PlannedRow>): Iterable<PlannedRow> => {
+    // A source makes no import reservations, so it need not look for mentioned addresses.
+    const finished =
+      planner.source?.withMarks(vrfOf(row), planned) ?? mentions.watch(row, vrfOf(row), planned)
+    return unreadValues.watch(row, finished)
+  }
   const vrfOf = ({ item }: ItemRow) => planner.vrfs.nameHere('vrf' in item ? item.vrf : null)
   const plannedEarly = new Map<number, readonly PlannedRow[]>()
   yield* planner.vrfs.list(rows)
@@ -94,6 +99,7 @@ export function* makePlan(
   }
   for (const [row, planned] of planner.planWaiting()) yield* finishRows(row, planned)
   for (const note of yield* planner.finish()) notes.push([note])
+  notes.push(...unreadValues.notes)
   if (source) return
   keeping.found = yield* mentions.finish(planner.vrfs.nameHere(null))
   notes.push(...mentions.notes)
