@@ -203,11 +203,17 @@ function createCommand({ name, about, parts, source }: Plan) {
   } as const
 }
 
-/** A file with very many notes keeps them in English alone, rather than be refused. */
-function aboutText(about: ImportMetadata, bytes: number): string {
+/**
+ * A file with very many notes keeps them in English alone, rather than be refused. The note on an incomplete listing
+ * keeps its code, because the CLI's exit code depends on it.
+ */
+export function aboutText(about: ImportMetadata, bytes: number): string {
   const text = JSON.stringify({ bytes, ...about })
   if (Buffer.byteLength(text) <= ABOUT_BYTES_MAX) return text
-  return JSON.stringify({ bytes, ...about, noteSpans: undefined })
+  const needed = about.noteSpans?.map(spans =>
+    spans?.some(([code]) => code === 'row-listing-incomplete') ? spans : null,
+  )
+  return JSON.stringify({ bytes, ...about, noteSpans: needed?.some(Boolean) ? needed : undefined })
 }
 
 function uploadOf({ about }: Import): ImportMetadata['upload'] {

@@ -6,7 +6,7 @@ import { type Column, isHumanReadable, type Output, showList } from '../../outpu
 import type { Paint } from '../../output/terminal.js'
 import { leftBehindText } from '../dhcp/left-behind.js'
 import { keptText, readKept } from './import-kept.js'
-import type { Import } from './import-run.js'
+import { type Import, unreadLineText } from './import-run.js'
 import type { Run } from './import-source.js'
 import { UPLOAD_TIMEOUT_MS } from './import-upload.js'
 import { plainSentence } from './import-wording.js'
@@ -119,7 +119,8 @@ export async function showRunWithoutImport(io: ProcessIo, output: Output, run: R
   })
   const hiddenCount = notableCount(summary) - rows.length
   const hiddenText = hiddenCount > 0 ? `… and ${hiddenCount} more rows.\n` : ''
-  if (!isHuman) return io.stderr(hiddenText)
+  // These rows lack the unchanged ones, whose unreadable values only the notes report. CSV has no place for notes.
+  if (!isHuman) return io.stderr(hiddenText + (output.format === 'csv' ? notesText(run) : ''))
   output.write(hiddenText + notesText(run))
   showUnread(output, run)
   output.write(summaryLine(source, inSourceOrder(summary)))
@@ -171,10 +172,7 @@ function showUnread(
 ): void {
   if (unread === 0) return
   output.write('Not imported, though these lines or cells may hold addresses:\n')
-  for (const { row, sheet, text } of lines) {
-    const place = [sheet, row === null ? null : `line ${row}`].filter(Boolean).join(', ')
-    output.write(`  ${place === '' ? '' : `${place}: `}${text}\n`)
-  }
+  for (const line of lines) output.write(`  ${unreadLineText(line)}\n`)
   if (unread > lines.length) output.write(`  … and ${unread - lines.length} more.\n`)
 }
 

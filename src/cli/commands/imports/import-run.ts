@@ -1,6 +1,7 @@
 // Applies or undoes a stored import, shows its progress, and says how it ended.
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Answer, Client } from '../../../client/index.js'
+import { escapeControls } from '../../../lib/index.js'
 import type { ProcessIo } from '../../context.js'
 import { CommandError, exitCodes } from '../../errors.js'
 
@@ -8,6 +9,8 @@ const POLL_MS = 200
 const PROGRESS_BAR_WIDTH = 30
 
 export type Import = Answer<'GET', '/api/v1/imports/{id}'>
+/** What an import and a run without steps both say about their file. */
+type Findings = Pick<Import, 'summary' | 'note_parts' | 'unread_lines'>
 
 export function waysOn(id: string): string {
   return `finish it with ipam import --apply ${id}, or take it back with ipam import --undo ${id}`
@@ -45,8 +48,9 @@ export function showStatus({ isTerminal, stderr }: ProcessIo, text: string): voi
   if (isTerminal) stderr(`\r\u001b[K${text}`)
 }
 
-/** @throws CommandError if the import stopped early or any row was refused */
-export function throwIfIncomplete({ id, kind, state, summary, done, steps }: Import): void {
+/** @throws CommandError if the import stopped early, any row was refused, or a source's listing was not read completely */
+export function throwIfIncomplete(stored: Import): void {
+  const { id, kind, state, summary, done, steps } = stored
   if (state === 'stopped' && kind === 'copy') {
     const why =
       summary.refused > 0
@@ -62,14 +66,37 @@ export function throwIfIncomplete({ id, kind, state, summary, done, steps }: Imp
       `import ${id} stopped after ${done} of ${steps} changes, because its user no longer has permission or it met a bug in the server (see ipam cluster status); import the file again`,
       exitCodes.unfinished,
     )
-  throwIfRefused(summary)
+  throwIfFaulty(stored)
 }
 
-/** @throws CommandError if any row was refused */
-export function throwIfRefused({ refused }: Import['summary']): void {
-  if (refused > 0)
-    throw new CommandError(
-      `${refused} ${refused === 1 ? 'row was' : 'rows were'} refused`,
-      exitCodes.refused,
+/** @throws CommandError if any row was refused, or a source's listing was not read completely */
+export function throwIfFaulty(findings: Findings): void {
+  const { refused } = findings.summary
+  const faults =
+    refused > 0 ? [`${refused} ${refused === 1 ? 'row was' : 'rows were'} refused`] : []
+  if (isPartlyRead(findings))
+    faults.push(
+      `the listing was not read completely, so nothing is marked as missing or removed: ${whyPartlyRead(findings)}`,
     )
+  if (faults.length > 0) throw new CommandError(faults.join('; '), exitCodes.refused)
+}
+
+/** Only a source's run has this note. A server of an earlier release may send no `note_parts`. */
+export function isPartlyRead({ note_parts: notes = [] }: Findings): boolean {
+  return notes.flat().some(({ code }) => code === 'row-listing-incomplete')
+}
+
+function whyPartlyRead({ summary, unread_lines: [first] }: Findings): string {
+  const { unread = 0, refused } = summary
+  if (first === undefined)
+    return refused > 0
+      ? 'see the reasons of the rows that are refused or left out'
+      : 'a row is left out because its address cannot be read'
+  const others = unread > 1 ? ` (and ${unread - 1} more)` : ''
+  return escapeControls(unreadLineText(first)) + others
+}
+
+export function unreadLineText({ row, sheet, text }: Import['unread_lines'][number]): string {
+  const place = [sheet, row === null ? null : `line ${row}`].filter(Boolean).join(', ')
+  return place === '' ? text : `${place}: ${text}`
 }

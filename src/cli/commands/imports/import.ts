@@ -22,10 +22,11 @@ import {
 } from './import-rows.js'
 import {
   type Import,
+  isPartlyRead,
   runToCompletion,
   showStatus,
+  throwIfFaulty,
   throwIfIncomplete,
-  throwIfRefused,
 } from './import-run.js'
 import {
   type Run,
@@ -159,7 +160,7 @@ export function importCommand(io: ProcessIo): Command {
       await showAndApply({ client, io, output }, planned, { run, isPreview, yes: options.yes })
     else if (run !== null) {
       await showRunWithoutImport(io, output, run)
-      throwIfRefused(run.summary)
+      throwIfFaulty(run)
     }
     if (options.check !== true) return
     if (run?.differs ?? (planned !== null && (await previewDiffers(client, planned))))
@@ -207,7 +208,7 @@ async function applyImport(
   id: string,
 ): Promise<void> {
   const applied = await runToCompletion(client, io, id, 'apply')
-  if (!isHumanReadable(output) || applied.summary.refused > 0)
+  if (!isHumanReadable(output) || applied.summary.refused > 0 || isPartlyRead(applied))
     await showRows(client, io, output, applied)
   if (isHumanReadable(output) && applied.state === 'applied')
     output.write(`Imported; to undo: ipam import --undo ${id}\n`)

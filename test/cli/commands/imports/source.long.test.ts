@@ -13,7 +13,33 @@ import { StoreGateway } from '../../../support/store-gateway.js'
 import { t } from '../../../support/tap.js'
 
 const HOUR_MS = 3_600_000
+const PLAN = `networks:
+  - { network: 10.30.1.0/24, gateway: 10.30.1.1 }
+hosts:
+  - { address: 10.30.1.10, hostname: web-1 }
+  - { address: 10.30.1.11, hostname: db-1 }
+`
+/** Both clouds' listings have addresses that are no entries: in a tag, of a peer, and of a DNS server. */
+const VPC = {
+  VpcId: 'vpc-a',
+  CidrBlock: '10.64.0.0/16',
+  Tags: [{ Key: 'vpn', Value: '192.0.2.7' }],
+}
+const VNET = {
+  name: 'hub',
+  addressSpace: { addressPrefixes: ['10.65.0.0/16'] },
+  dhcpOptions: { dnsServers: ['10.99.0.4'] },
+  subnets: [{ name: 'web', addressPrefix: '10.65.1.0/24' }],
+  virtualNetworkPeerings: [{ remoteAddressSpace: { addressPrefixes: ['10.66.0.0/16'] } }],
+}
 const FILES = {
+  'aws.json': JSON.stringify({ Vpcs: [VPC] }),
+  'azure.json': JSON.stringify([VNET]),
+  'plan.yaml': PLAN,
+  'typo.yaml': PLAN.replace('gateway', 'gatway'),
+  'typo-moved.yaml': PLAN.replace('gateway', 'gatway').replace('.11', '.12'),
+  'no-address.yaml': PLAN.replace('10.30.1.11', 'tbd'),
+  'bad-mac.yaml': PLAN.replace('web-1', 'web-1, mac: zz'),
   'networks.csv': 'Subnet,Description\n10.0.0.0/24,Servers\n',
   'both.csv': 'IP address,Hostname\n10.0.0.5,web-1\n10.0.0.6,web-2\n',
   'one.csv': 'IP address,Hostname\n10.0.0.5,web-1\n',
@@ -99,6 +125,47 @@ t.test('--check without a source tells a difference from a refusal', async t => 
     ['import bad.csv --check', 1, /1 row was refused/],
     ['import --apply 0123456789ab --check', 2, /cannot be used with/],
   )
+})
+
+t.test('every run of a listing that is not read completely fails, and names the cause', async t => {
+  const { check } = await start(t)
+  const run = (file: string) => `import ${file} --source git --prune-after 0s`
+  const cause = /error: the listing was not read completely.*line 2: .*gatway: 10.30.1.1/
+  await check([`${run('plan.yaml')} --yes`, 0])
+  for (const flags of ['--check', '--dry-run', '--yes', '--yes --json', '--yes -o csv'])
+    await check([`${run('typo.yaml')} ${flags}`, 1, cause])
+  await check(
+    [`${run('no-address.yaml')} --yes`, 1, /'tbd' is not an address.*error: .*is left out/s],
+    [`${run('typo-moved.yaml')} --check`, 1, cause],
+  )
+  const preview = await check([`${run('typo-moved.yaml')} --dry-run --json`, 1, cause])
+  await check(
+    [`import --apply ${JSON.parse(preview).import_id}`, 1, /Imported; .*error: .*gatway/s],
+    ['source list', 0, /git +4 +0/],
+    [`${run('plan.yaml')} --yes`, 0, /1 remove/],
+    [`${run('typo-moved.yaml')} --yes`, 1, /Imported; .*error: .*gatway/s],
+    ['import typo.yaml --yes', 0, /1 unread/],
+  )
+})
+
+t.test("the clouds' listings and an export count as read completely", async t => {
+  const { check } = await start(t)
+  for (const file of ['aws.json', 'azure.json', 'plan.yaml'])
+    await check([`import ${file} --source of-${file} --yes`, 0])
+  for (const format of ['csv', 'json']) {
+    const file = join(temporaryDirectory(t), `export.${format}`)
+    // The output's bytes are captured as Latin-1.
+    writeFileSync(file, await check([`export --format ${format}`, 0]), 'latin1')
+    await check([`import ${file} --source copy --check`, 0])
+  }
+})
+
+t.test('a value that cannot be read is shown although its entry is unchanged', async t => {
+  const { check } = await start(t)
+  const note = /10.30.1.10 changes nothing; 'zz' is not a MAC address/
+  await check(['import plan.yaml --source git --yes', 0])
+  for (const flags of ['--source git --check', '--source git --yes -o csv', '--check'])
+    await check([`import bad-mac.yaml ${flags}`, 0, note])
 })
 
 t.test('a source whose every run is stopped becomes overdue', async t => {
