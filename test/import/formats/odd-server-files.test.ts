@@ -57,6 +57,17 @@ t.test("in dhcpd's strings, only lower-case letters are escapes", async t => {
   t.match(network, /dhcp_domain:btnrj/i)
 })
 
+t.test('an option without a valid code is listed as not understood', async t => {
+  for (const file of [
+    'dhcp-range=10.0.0.5,10.0.0.9,255.255.255.0\ndhcp-option=encap:odd,2,text',
+    '{"subnet":"10.0.0.0/24","option-data":[{"name":"odd","code":-1,"data":"01"}]}',
+  ]) {
+    const losses = parseImportFile(Buffer.from(file)).dhcp?.losses
+    const loss = losses?.find(({ statement }) => statement.includes('odd'))
+    t.match(loss, { effect: { code: 'row-loss-unknown' }, parts: ['any'] }, file)
+  }
+})
+
 t.test('long runs of one character do not stall a reader', async t => {
   const client = '10.0.0.1 - 255.255.255.0 - 02-00-00-00-00-01 -'
   const cases = [

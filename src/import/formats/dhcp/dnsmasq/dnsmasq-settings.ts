@@ -256,7 +256,8 @@ export class DnsmasqSettings {
     const [first = '', ...values] = rest
     const [, wrapper, outer] = /^(vendor|vi-encap|encap):(.*)/.exec(first) ?? []
     if (wrapper !== undefined) {
-      const code = wrapper === 'encap' ? Number(outer) : wrapper === 'vendor' ? 43 : 125
+      const code = wrapper === 'encap' ? codeOf(outer) : wrapper === 'vendor' ? 43 : 125
+      if (code === null) return [lostSetting(harms.unknown, line)]
       const effect = clause(wrapper === 'vendor' && outer ? 'row-loss-some' : 'row-loss-unfit')
       const echo = wrapper === 'vendor' ? (['option-60'] as const) : []
       return [lostSetting({ effect, parts: [`option-${code}`, ...echo] }, line)]

@@ -38,7 +38,8 @@ export function keaOption(
   const code = written ?? definition?.code
   if (/^vendor-\d+$/.test(space) || name === 'vivso-suboptions')
     return setting(125, clause('row-loss-unfit'), source)
-  if (code === undefined || !Number.isInteger(code)) return lostSetting(harms.unknown, source)
+  if (code === undefined || !Number.isInteger(code) || code < 0)
+    return lostSetting(harms.unknown, source)
   const words = data.split(/(?<!\\),/).map(word => word.trim().replaceAll('\\,', ','))
   const isRaw = option['csv-format'] === false || definition === null || data === ''
   const bytes = isRaw ? keaBytesOf(data) : encodeOption(definition.type, words, plainSpelling)
