@@ -152,7 +152,7 @@ export const reasonTemplates = {
   'data-opaque': 'must be its length and its bytes in hex (RFC 3597), such as {example}',
 
   // What cannot be undone
-  'undo-deleted': '{cidr} was deleted, and a deleted network does not come back; create it again',
+  'undo-deleted': '{cidr} was deleted in a way that cannot be undone; create it again',
   'undo-merged':
     '{cidr} was merged into {merged}, and a split would not give the networks their own ids and fields back',
   'undo-moved': 'moved to another network',
