@@ -81,7 +81,8 @@ const values: readonly Part[] = [
   hints(4, 4),
   unquoted(base64),
   hints(6, 16),
-  { ...text, show: bytes => (/^\/.*\{[^}]*\bdns\b/s.test(bytes) ? text.show(bytes) : null) },
+  // The search stops at the next opening brace, because a long run of them would otherwise take quadratic time.
+  { ...text, show: bytes => (/^\/.*\{[^{}]*\bdns\b/s.test(bytes) ? text.show(bytes) : null) },
 ]
 
 export const serviceParameters: Part = {
