@@ -3,7 +3,8 @@
 import { Packr } from 'msgpackr'
 import type { SliceCursor, StateSlice } from '../../lib/index.js'
 
-const packr = new Packr({ useRecords: false })
+/** References (`structuredClone`) are refused, because with them a few hundred bytes can describe a value of any size. */
+const packr = new Packr({ useRecords: false, structuredClone: false })
 /** Frame types. Lower numbers belong to the gateway module, which shares the peer links. */
 export const HASH_REQUEST = 10
 export const HASH_RESPONSE = 11

@@ -1,8 +1,9 @@
 // The MessagePack settings for everything stored: bigints stay exact, and msgpackr's record extension is off, as it
-// keeps state between calls.
+// keeps state between calls. References (`structuredClone`) are refused, because with them a few hundred bytes can
+// describe a value of any size.
 import { Packr } from 'msgpackr'
 
-const packr = new Packr({ useRecords: false, useBigIntExtension: true })
+const packr = new Packr({ useRecords: false, useBigIntExtension: true, structuredClone: false })
 
 /** Deterministic for a given key order. Safe integers unpack as numbers, and bigints as bigints. */
 export function pack(value: unknown): Uint8Array {

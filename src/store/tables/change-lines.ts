@@ -80,7 +80,8 @@ export class ChangeLines {
       const block = this.#blockUpTo(to)
       take(this.#looseDown.all((block?.last ?? -1) + 1, to, limit - found.length))
       if (block !== undefined && found.length < limit) take(this.#open(block).toReversed())
-      to = Math.min(to, block?.first ?? 0) - 1
+      // A damaged block may end before it begins, and must not be found again.
+      to = Math.min(to, block?.first ?? 0, block?.last ?? 0) - 1
     }
     return found
   }

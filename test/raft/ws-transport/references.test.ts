@@ -1,10 +1,12 @@
 // With MessagePack's references, a few hundred bytes can describe a value of any size, so no frame may contain one.
 import { Packr } from 'msgpackr'
+import { decode, HASH_REQUEST } from '../../../src/effects/cluster/comparison-frames.js'
 import { unpackFrame } from '../../../src/gateway/frame-fields.js'
 import { decodeReport } from '../../../src/raft/disk-rollback/report.js'
 import { HungDisks } from '../../../src/raft/hung-disks.js'
 import { decodeSnapshotReply } from '../../../src/raft/snapshots/frames.js'
 import { decodeFrame } from '../../../src/raft/ws-transport/frame-codec.js'
+import { unpack } from '../../../src/store/codec/packed.js'
 import { t } from '../../support/tap.js'
 
 const shared: number[] = []
@@ -24,6 +26,8 @@ function readEach(packr: Packr): Readonly<Record<string, boolean>> {
   const snapshot = [8, 1, 1, 1, 1, [1], shared, shared, shared, false]
   return {
     gateway: unpackFrame(packr.pack([5, 1, 1, repeated])) !== null,
+    comparison: decode(packr.pack([HASH_REQUEST, 1, repeated])) !== null,
+    command: succeeds(() => unpack(packr.pack(repeated))),
     report: decodeReport(packr.pack(report)) !== null,
     diskNotice: disks.has(1),
     snapshotReply: succeeds(() => decodeSnapshotReply(packr.pack([5, repeated]))),
