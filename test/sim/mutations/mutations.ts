@@ -66,7 +66,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'commit-an-older-term',
-    foundAt: 1,
+    foundAt: 2,
     module: 'src/raft/core/replication',
     edits: [
       {
@@ -83,7 +83,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'skip-conflict-truncation',
-    foundAt: 3,
+    foundAt: 4,
     module: 'src/raft/core/raft-log',
     edits: [
       {
@@ -246,7 +246,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'bring-a-snapshot-from-before-the-member',
-    foundAt: 103,
+    foundAt: 108,
     module: 'src/raft/snapshots/snapshot-traffic',
     edits: [
       {
@@ -268,7 +268,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'use-a-member-id-again',
-    foundAt: 30,
+    foundAt: 33,
     module: 'src/ledger/features/cluster/members',
     edits: [
       {
@@ -309,7 +309,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'convert-and-keep-the-reservation',
-    foundAt: 30,
+    foundAt: 42,
     module: 'src/ledger/core/claims/reservation-life',
     edits: [
       {
@@ -441,7 +441,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'trust-the-node-about-who-asks',
-    foundAt: 12,
+    foundAt: 17,
     module: 'src/ledger/ledger',
     edits: [
       {
