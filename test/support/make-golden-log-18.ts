@@ -131,4 +131,4 @@ function record(): readonly ApplyEntry[] {
   return script.entries
 }
 
-await writeGoldenFixture(18, record, { isReleased: false })
+await writeGoldenFixture(18, record)
