@@ -12,6 +12,7 @@ const neverRefused: { readonly [Type in Command['type']]?: string } = {
   'signing-key.rotate': 'refused only at 16 keys',
   'sightings.sweep': 'it has no input',
   'invitation.end': 'it has no input',
+  'alerts.sources': 'it has no input',
   'secret.seal': 'a secret that is gone is skipped',
   'import.advance': 'a stale one does nothing, and refused steps are noted in the import',
 }
