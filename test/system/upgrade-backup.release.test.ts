@@ -19,7 +19,7 @@ import {
   withTestOptions,
 } from './upgrade-daemons.js'
 import { differencesAfterRestore, fillFeatures, readListsAfterRestore } from './upgrade-features.js'
-import { listPathsOf, readLists } from './upgrade-lists.js'
+import { listPathsOf, readLists, withoutLaterEntries } from './upgrade-lists.js'
 import { fillPlan, WRITERS_PREFIX, write } from './upgrade-plan.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
@@ -82,11 +82,13 @@ t.test('a backup from the upgrade hold is restored after a rollback', { skip }, 
   }
 })
 
-/** Drops the fields that an older release's responses lack. Every row of every list is kept. */
+/** Drops the fields that an older release's responses lack. Every row is kept, except for the kinds that 1.2.0 does not export. */
 function withFieldsOf<T>(model: unknown, value: T): T {
   if (!(model instanceof Object && value instanceof Object)) return value
-  if (Array.isArray(value))
-    return value.map((row, at) => withFieldsOf(Reflect.get(model, at), row)) as T
+  if (Array.isArray(value)) {
+    const rows = version === '1.2.0' ? (withoutLaterEntries(model, value) as unknown[]) : value
+    return rows.map((row, at) => withFieldsOf(Reflect.get(model, at), row)) as T
+  }
   const shared = Object.entries(value).filter(([name]) => name in model)
   return Object.fromEntries(
     shared.map(([name, field]) => [name, withFieldsOf(Reflect.get(model, name), field)]),
