@@ -14,7 +14,10 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
     // A member's move of a network took other users' addresses beyond the quota in the new VRF.
     442617087,
   ],
-  model: [],
+  model: [
+    // The model put a move's warning about its new address after the one about its old address.
+    332557908,
+  ],
   simulator: [],
   kill: [],
   'disk-faults': [
