@@ -2,7 +2,7 @@
 //   restore  CPU time and peak memory of `ipam restore`
 //   compare  CPU time of a state comparison, and how soon it finds a changed byte in the oldest history
 //   disk     the data directory before and after nine tenths of the shorter history are pruned
-//   memory   peak memory while the company of 50 sites runs and is backed up; it reads COMPANY_DATA
+//   memory   peak memory while the company of AGED_SITES sites runs and is backed up; it reads COMPANY_DATA
 // Environment (defaults): AGED_CHANGES (500000,5000000); AGED_SITES (50); AGED_DATA, a directory in which the
 // generated data is kept for later runs; AGED_ONLY (small,large,older), which selects the runs of each part.
 // IPAM_OLDER_PROGRAM adds release 1.4.0, with the shorter history. Generate AGED_DATA with it, or it cannot open the data.
@@ -68,7 +68,7 @@ if (PARTS.includes('memory')) {
   for (const name of ['older', 'small'] as const)
     await measure(name, (_, { build }) => {
       print(`\nMemory of ${build === thisBuild ? 'this build' : 'the older program'}`)
-      return measureCompanyMemory(build)
+      return measureCompanyMemory(build, SITES)
     })
 }
 
