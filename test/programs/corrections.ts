@@ -38,4 +38,11 @@ export const corrections: readonly Correction[] = [
     reason:
       "An import's undo kept what had been edited and changed back. Those rows then came first in the next export.",
   },
+  {
+    release: '1.5.0',
+    step: /POST \/api\/v1\/changes\/REVISION\/undo create_network$/,
+    difference:
+      /^[\w.]+: ".*creating or deleting a network is not reversible.*" is now ".*it created a network or pool; delete that instead/,
+    reason: 'The refusal said that the deletion of a network cannot be undone, although it can.',
+  },
 ]
