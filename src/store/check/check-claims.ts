@@ -48,8 +48,16 @@ export function checkClaims(db: Database, findings: Findings): number {
     sweep.visit(claim)
     count++
   }
+  checkOrderOfEnds(db, findings)
   checkOverlapsIncludingHolds(db, findings)
   return count
+}
+
+/** A node cannot load a claim that ends before it begins. */
+function checkOrderOfEnds(db: Database, findings: Findings): void {
+  const reversed = db.prepare<[], number>('SELECT id FROM claims WHERE last < first').pluck()
+  for (const id of reversed.iterate())
+    findings.add('placement', `Allocation ${id} ends before it begins.`)
 }
 
 /** Claims in a network, including holds, must not overlap; the allocator relies on it. */
