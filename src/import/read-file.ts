@@ -206,7 +206,9 @@ function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter
   const hasMentions = !KINDS_WITHOUT_MENTIONS.test(kind)
   if (hasMentions && rows.mentions.isCut)
     notes.push([clause('row-too-many-mentions', { max: OTHER_ROWS_MAX })])
-  const found = { unread: accounts.unread, mentioned: hasMentions ? rows.mentions.all : [] }
+  // A refused lease may still be in use, so its address is reserved even if the format has no other mentions.
+  const mentioned = hasMentions ? rows.mentions.all : rows.mentions.ofRefusedRows
+  const found = { unread: accounts.unread, mentioned }
   return {
     kind,
     encoding,

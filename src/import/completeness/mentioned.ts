@@ -59,12 +59,18 @@ export class FileMentions {
   readonly #freeRows = new Map<string | null, AddressSet>()
   readonly #skippedRows = new Map<string | null, Set<number>>()
   readonly #found = new Map<string, Mentioned>()
+  /** The addresses of refused rows. */
+  readonly #refused = new AddressSet()
   readonly unplaced = new NameList('row-octets-unplaced')
   /** Whether the file has more than fit. */
   isCut = false
 
   get all(): Mentioned[] {
     return [...this.#found.values()]
+  }
+
+  get ofRefusedRows(): Mentioned[] {
+    return this.all.filter(({ first }) => this.#refused.has(first))
   }
 
   /** @param isOwn the row is of our own format, where what has expired is known to be free */
@@ -139,8 +145,11 @@ export class FileMentions {
     }
     const source = { row: row.row, sheet: row.sheet, column: null, hasRow: true } as const
     const shown = row.cells?.filter(Boolean).join(' | ')
-    for (const { first, last } of stretchesIn(row.value))
-      if (!this.#isFree(source, first)) this.#add(source, first, last, shown || row.value)
+    for (const { first, last } of stretchesIn(row.value)) {
+      if (this.#isFree(source, first)) continue
+      this.#add(source, first, last, shown || row.value)
+      if (row.result === 'refused') this.#refused.add(first)
+    }
   }
 
   /** @param isText a row's number then need not be that of the line with its address */

@@ -9,7 +9,8 @@ const YEAR_10000_MS = Date.UTC(10_000, 0)
 /** @param text seconds since 1970 */
 export function readEpoch(text: string): ParsedDate {
   const ms = Number(text) * 1000
-  if (Math.abs(ms) < YEAR_10000_MS) return { ms }
+  // `Number` reads an empty text as 0, which would make the lease look expired.
+  if (text !== '' && Math.abs(ms) < YEAR_10000_MS) return { ms }
   return { fault: clause('row-not-date', { text: excerptOf(text) }) }
 }
 

@@ -13,18 +13,25 @@ function listOf(count: number, itemAt: (index: number) => string): string {
   return Array.from({ length: count }, (_, index) => itemAt(index)).join()
 }
 
+function reservesAddress(file: string): boolean {
+  const { mentioned } = parseImportFile(Buffer.from(file), { ...noChoices, leases: true })
+  return mentioned.some(({ first }) => first === '10.0.0.1')
+}
+
 t.test('a lease with an unreadable expiry is refused, and does not last for ever', async t => {
   const files = [
     'lease 10.0.0.1 { ends epoch soon; }',
     'lease 10.0.0.1 { ends epoch 1e99; }',
     'lease 10.0.0.1 { ends 2 2030/13/45 10:00:00; }',
     'address,valid_lifetime,expire\n10.0.0.1,60,soon',
+    'address,valid_lifetime,expire\n10.0.0.1,60,',
     '10.0.0.1 - 255.255.255.0 - 02-00-00-00-00-01 - soon -D- one',
     `<DHCPServer><Scope><ScopeId>10.0.0.0</ScopeId><SubnetMask>255.255.255.0</SubnetMask>
      <Lease><IPAddress>10.0.0.1</IPAddress><LeaseExpiryTime>soon</LeaseExpiryTime></Lease></Scope></DHCPServer>`,
   ]
   for (const file of files) {
     t.match(summarizeRows(file, { leases: true }).at(-1), /^refused 10.0.0.1: .*date/, file)
+    t.ok(reservesAddress(file), 'its address is reserved, because the client may still use it')
     t.match(summarizeRows(file).at(-1), /^left-out 10.0.0.1: .*lease/, 'unless leases are left out')
   }
 })
