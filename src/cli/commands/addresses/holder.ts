@@ -62,7 +62,7 @@ export async function letGo(
   await show(output, answer, ({ released }) =>
     released === 0
       ? `${name} has nothing to release.`
-      : `${name} released ${counted(released, 'allocation')}.`,
+      : `${name} no longer holds ${counted(released, 'allocation')}.`,
   )
 }
 

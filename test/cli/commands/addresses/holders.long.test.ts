@@ -30,7 +30,7 @@ t.test('a pipeline that runs twice prints the same, and lets go by name', async 
     out: /^HOLDER.*\nshop\/network +10\.20\.0\.0\/24 +10\.20\.0\.0\/24 .*\nshop\/number +100 +vlans .*\n$/,
   })
   for (const out of [
-    'shop/number released 1 allocation.\n',
+    'shop/number no longer holds 1 allocation.\n',
     'shop/number has nothing to release.\n',
   ])
     t.has(await cli('release --holder shop/number --pool vlans'), { code: 0, out })
@@ -38,7 +38,7 @@ t.test('a pipeline that runs twice prints the same, and lets go by name', async 
 
   await cli('allocate --ip 10.20.0.254 --holder a --shared')
   t.has(await cli('allocate --ip 10.20.0.254 --holder b'), { code: 0, err: '' })
-  t.has(await cli('release 10.20.0.254 --holder a'), { out: 'a released 1 allocation.\n' })
+  t.has(await cli('release 10.20.0.254 --holder a'), { out: 'a no longer holds 1 allocation.\n' })
   t.match(JSON.parse((await cli('list --ip 10.20.0.254 -o json')).out), [{ holders: ['b'] }])
   for (const line of ['release', 'release 10.20.0.1 --pool vlans', 'release --holder b --vrf x'])
     t.has(await cli(line), { code: 2 }, line)

@@ -38,7 +38,7 @@ t.test('a host name stands for its address if it has only one', t =>
     ['show alloc-4', 'alloc-4 is released', 1],
     ['add -n net-2 -H pod --holder ci'],
     ['who pod --json', '"vrf": "lab"'],
-    ['release pod --holder ci', 'ci released 1 allocation.'],
+    ['release pod --holder ci', 'ci no longer holds 1 allocation.'],
     ['reservation add 10.0.0.50 -H later'],
     ['edit later --reason soon', '10.0.0.50 changed'],
     ['reservation list', /10.0.0.50 +10.0.0.0\/24 .* default +soon/],
