@@ -6,6 +6,8 @@ const VARYING_FIELDS = [
   /(\b|_)(revision|serial|etag|term)$|(match|commit|applied|last)_index$/,
   /ipam (backup|check) .* \| out\.[\w.]*(index|appliedIndex)$/,
   /(audit-logs|changes|history|dashboard).* \| body\.(data|results|recent_activities)\.\d+\.id$/,
+  /\/api\/core\/object-changes\/.* \| body\.id$/,
+  /\/api\/v1\/(audit|changes|\S*history)\b.* \| headers\.ipam-next-cursor$/,
   // When a backup was made, and where it was unpacked to be checked.
   /out\.header\.timeMs$|out\.state\.databasePath$/,
   // The machine's figures.
@@ -27,6 +29,9 @@ const VARYING_TEXTS: readonly (readonly [RegExp, string])[] = [
   [/\b[\da-z]{26}\b/g, 'SHARE'],
   [/\b[\da-f]{64}\b|-[\da-f]{54}-[\da-f]{5}\b|^[\da-f]{5}-[\da-f]{5}$/g, 'HASH'],
   [/(?<=changes\/|audit-logs\/)\d+/g, 'REVISION'],
+  // The cursor of a history list contains a revision.
+  [/(?<=\/api\/v1\/(audit|changes|\S*history)\?\S*cursor=)[\w-]+/g, 'CURSOR'],
+  [/(?<=\/object-changes\/\?\S*after=)[\w-]+/g, 'CURSOR'],
   // In a line of `ipam watch -o csv`.
   [/(?<=^"[^"]+Z",")\d+(?=",)/g, 'REVISION'],
   // The id of an import.

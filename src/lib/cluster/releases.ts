@@ -18,6 +18,7 @@ export const RELEASES: readonly Release[] = [
   { version: '1.3.0', schema: 16, commandVersion: 17, isWayBack: true },
   { version: '1.4.0', schema: 17, commandVersion: 18, isWayBack: true },
   { version: '1.5.0', schema: 17, commandVersion: 19, isWayBack: true },
+  { version: '1.6.0', schema: 18, commandVersion: 20, isWayBack: true },
 ]
 
 /** The oldest release to which a cluster with this command version in use can go back; null if there is none. */
