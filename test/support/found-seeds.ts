@@ -13,6 +13,8 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
     836889585,
     // A member's move of a network took other users' addresses beyond the quota in the new VRF.
     442617087,
+    // A member undoes her own deletion of a network with another user's hold, which the judge counted against her quota.
+    528791609,
   ],
   model: [
     // The model put a move's warning about its new address after the one about its old address.

@@ -27,6 +27,7 @@ type Counted = {
   /** The key without the VRF. */
   readonly name: string
   readonly userId: number | null
+  readonly networkId: number | null
   readonly size: bigint
   readonly spot: Spot
   /** Its network, or its own addresses if it has none. */
@@ -52,7 +53,7 @@ export class LimitJudge {
       if (caller !== null)
         for (const effect of effectsOf(changes)) this.#judge(caller, effect, changes)
       if (caller !== null && counted !== null && changes.length > 0)
-        this.#checkQuota(caller, counted)
+        this.#checkQuota(caller, counted, changes)
       for (const { entity, entityId, before, after, origin } of changes)
         if (ifInUse(before) !== null && ifInUse(after) === null)
           this.#enders.set(`${entity} ${entityId}`, origin.userId)
@@ -127,13 +128,21 @@ export class LimitJudge {
   }
 
   /** A user's total may be above the limit, because others add to it too, but the caller must not raise it there. */
-  #checkQuota(caller: Caller, before: readonly Counted[]): void {
+  #checkQuota(caller: Caller, before: readonly Counted[], changes: readonly Change[]): void {
     const after = countedIn(this.reads)
     const known = new Set(before.map(({ key }) => key))
-    for (const { key, name, userId, place } of after) {
+    // A hold disappears and returns with its network, and has no change of its own.
+    const networksBack = changes
+      .filter(change => change.entity === 'network' && ifInUse(change.before) === null)
+      .map(({ entityId }) => entityId)
+    for (const { key, name, userId, networkId, place } of after) {
       const terms = termsAt(caller, 'allocate', place)
       // The manual excepts what others get back when the caller undoes her own deletion.
-      const isGivenBack = userId !== caller.id && this.#enders.get(name) === caller.id
+      const isInOwnDeletion =
+        networksBack.some(id => id === networkId) &&
+        this.#enders.get(`network ${networkId}`) === caller.id
+      const isGivenBack =
+        userId !== caller.id && (this.#enders.get(name) === caller.id || isInOwnDeletion)
       if (known.has(key) || terms.length === 0 || isGivenBack) continue
       const hasRoom = (term: LimitedTerm): boolean => {
         const { scope, addressesMax } = term
@@ -173,6 +182,7 @@ function countedOf(reads: Reads, claim: Allocation | Reservation): Counted {
   const name = `${isReservation ? 'reservation' : 'allocation'} ${claim.id}`
   return {
     key: `${name} in VRF ${claim.vrfId}`,
+    networkId: claim.networkId,
     name,
     userId: (isReservation ? claim.holderId : claim.creatorId) ?? null,
     size: ends.last - ends.first + 1n,
