@@ -22,8 +22,8 @@ import { activities } from '../lib/index.js'
 import type { ChangePosition, Reads } from '../store/index.js'
 import { SearchIndexBusyError } from '../store/index.js'
 import { isSessionOver } from './access/stored-password.js'
-import { MemberWrites } from './addresses/hosts/member-writes.js'
-import { pinRestores } from './addresses/hosts/pin-restores.js'
+import { type ImportRun, runsImport } from './addresses/hosts/import-steps.js'
+import { MemberImports } from './addresses/hosts/member-imports.js'
 import type { OpenSink } from './history/changes/watch-hub.js'
 import { Refused, replayedFrom } from './refusals.js'
 import type { Service } from './service.js'
@@ -162,14 +162,13 @@ export class Access {
     idempotency: IdempotencyKey | null,
     version = 1,
   ): Promise<Outcome> {
-    // Some writes by members could affect the Ansible inventory. Unless the ledger checks them, that happens here.
-    const writes = MemberWrites.ofCommand(this, command)
-    let proposed = command
-    if (writes !== null && !writes.isJudgedByLedger(command) && writes.needsCheck(command)) {
+    // The ledger protects the Ansible inventory step by step, so only this check can refuse a whole import.
+    const isImport = runsImport(command)
+    const checks = isImport && MemberImports.ofCommand(this, command)
+    if (isImport && checks) {
       await this.read()
-      proposed = pinRestores(command, this.service.internal.store.reads)
       const isRetry = idempotency !== null && this.storedOutcome(idempotency) !== null
-      const refusal = isRetry ? null : await writes.checkCommand(command)
+      const refusal = isRetry ? null : await checks.checkCommand(command)
       const { revision } = this
       if (refusal !== null) return { ok: false, refusal, revision, originalRevision: revision }
     }
@@ -177,7 +176,7 @@ export class Access {
     const permission = this.#permissionToSend()
     const [origin, principal] = [this.#origin(), this.#principal(permission)]
     const context = { origin, principal, idempotency, timeoutMs, version }
-    const outcome = this.#record(await this.#propose(proposed, context))
+    const outcome = this.#record(await this.#propose(command, context))
     activities.switchTo(this.activity)
     // If the cluster reached DERIVED_PERMISSION_VERSION while the command was in flight, `read` no longer stands for
     // `open`, so submit it again. The cluster passes that version only once, so this does not loop.
@@ -188,10 +187,9 @@ export class Access {
   }
 
   /** For an import's preview: predicts whether a member's command is refused to protect the inventory. Call `read` first. @throws Refused */
-  async requireSafeForInventory(command: Command): Promise<void> {
-    const writes = MemberWrites.ofCommand(this, command)
-    const refusal = writes?.needsCheck(command) ? await writes.checkCommand(command) : null
-    if (refusal !== null) throw new Refused(refusal)
+  async requireSafeForInventory(command: ImportRun): Promise<void> {
+    const refusal = await MemberImports.ofCommand(this, command)?.checkCommand(command)
+    if (refusal) throw new Refused(refusal)
   }
 
   /** Adds warnings to the response. They need no filtering, as a warning names only what its command touches. */

@@ -22,7 +22,7 @@ export type PlanRequest = {
   /** A fresh view for each try. */
   readonly state: () => PlanningState
   readonly word: (surprise: Extract<Surprise, { result: 'refused' }>) => Clause
-  /** A check that the ledger does not make. A row that fails it is refused, and loses its step. */
+  /** A check that needs no rehearsal. A row that fails it is refused, and loses its step. */
   readonly checkStep?: (step: ImportCommand) => Refusal | null
   /** Changes the planned rows or adds some, before they are rehearsed. */
   readonly amend?: ((plan: Iterable<PlannedRow | null>) => Iterable<PlannedRow | null>) | undefined

@@ -8,7 +8,7 @@ import {
 import { type RehearsalTerms, SOURCE_VERSION, type Surprise } from '../../ledger/index.js'
 import { NoRoomError, type Rehearsal } from '../../store/index.js'
 import type { Access } from '../access.js'
-import { MemberWrites } from '../addresses/hosts/member-writes.js'
+import { MemberImports } from '../addresses/hosts/member-imports.js'
 import { visitInSlices } from '../time-slicer.js'
 import { roomToRehearse } from './disk-space.js'
 import { ImportState } from './import-state.js'
@@ -29,7 +29,7 @@ export async function planAndRehearse(
 ): Promise<RehearsedPlan & { readonly whyNotRehearsed: WhyNotRehearsed }> {
   const planning = rehearsedPlan({
     ...request,
-    checkStep: step => MemberWrites.of(access)?.checkStep(step) ?? null,
+    checkStep: step => MemberImports.of(access)?.checkStep(step) ?? null,
     version: access.view.reads.cluster()?.commandVersion ?? 1,
     state: () => new ImportState(access.view, access.rights),
   })

@@ -2,7 +2,6 @@
 import { t } from '../../support/tap.js'
 import { type Ask, inDefault, listed, startScoped } from '../access/scoped.js'
 import { lease } from '../dhcp/dhcp-leases.js'
-import { testBoth } from './host-checks.js'
 
 const HOSTS = '/api/virtualization/virtual-machines/'
 const NAME_REFUSED = { status: 400, text: /a host that you may not edit/ }
@@ -49,50 +48,43 @@ for (const hasZone of [true, false])
     t.same(await listed(admin, 'allocations/alloc-2/other-family', 'ip'), ['2001:db8:1::1'])
   })
 
-testBoth(
-  'outside zones, an older address cannot be given the name of a hidden host',
-  async (t, version) => {
-    const { admin, anna, make, grant, office, asking, gateway } = await startScoped(
-      t,
-      'allocate',
-      version,
-    )
-    await office.addUser('ben', 'member')
-    grant(inDefault('10.2.0.0/24'), 'allocate', 'ben')
-    const ben = asking(await office.token('ben'))
-    await anna('POST allocations', { ip: '10.1.2.1' })
-    await make('allocations', { ip: '10.1.2.2', hostname: 'web' })
-    await ben('POST allocations', { ip: '10.2.0.1', hostname: 'db' })
-    for (const id of ['alloc-1', 'alloc-2'])
-      t.match(await anna(`PATCH allocations/${id}`, { hostname: 'DB' }), NAME_REFUSED)
-    t.match(await anna('POST allocations', { ip: '10.1.2.3', hostname: 'db' }), { status: 201 })
-    t.match(await anna('PATCH allocations/alloc-1', { hostname: 'web' }), { status: 200 })
+t.test('outside zones, an older address cannot be given the name of a hidden host', async t => {
+  const { admin, anna, make, grant, office, asking, gateway } = await startScoped(t, 'allocate')
+  await office.addUser('ben', 'member')
+  grant(inDefault('10.2.0.0/24'), 'allocate', 'ben')
+  const ben = asking(await office.token('ben'))
+  await anna('POST allocations', { ip: '10.1.2.1' })
+  await make('allocations', { ip: '10.1.2.2', hostname: 'web' })
+  await ben('POST allocations', { ip: '10.2.0.1', hostname: 'db' })
+  for (const id of ['alloc-1', 'alloc-2'])
+    t.match(await anna(`PATCH allocations/${id}`, { hostname: 'DB' }), NAME_REFUSED)
+  t.match(await anna('POST allocations', { ip: '10.1.2.3', hostname: 'db' }), { status: 201 })
+  t.match(await anna('PATCH allocations/alloc-1', { hostname: 'web' }), { status: 200 })
 
-    const range = await make('ranges', {
-      network_id: 'net-3',
-      first: '10.1.2.100',
-      last: '10.1.2.110',
-    })
-    await admin('PUT networks/net-3/dhcp', { ranges: [range.id] })
-    lease(gateway, 3, '10.1.2.100', 'db')
-    const leaseId = (await listed(admin, 'allocations?network_id=net-3', 'id')).at(-1)
-    t.match(await anna(`POST allocations/${leaseId}/renew`, { ttl_hours: 1 }), NAME_REFUSED)
-    t.same(await inventory(admin), ['web 10.1.2.1/24', 'db 10.2.0.1/24'])
-    t.same(await targetNames(admin), ['web', 'web', '10.1.2.3', '10.1.2.100', 'db'])
+  const range = await make('ranges', {
+    network_id: 'net-3',
+    first: '10.1.2.100',
+    last: '10.1.2.110',
+  })
+  await admin('PUT networks/net-3/dhcp', { ranges: [range.id] })
+  lease(gateway, 3, '10.1.2.100', 'db')
+  const leaseId = (await listed(admin, 'allocations?network_id=net-3', 'id')).at(-1)
+  t.match(await anna(`POST allocations/${leaseId}/renew`, { ttl_hours: 1 }), NAME_REFUSED)
+  t.same(await inventory(admin), ['web 10.1.2.1/24', 'db 10.2.0.1/24'])
+  t.same(await targetNames(admin), ['web', 'web', '10.1.2.3', '10.1.2.100', 'db'])
 
-    await make('zones', { name: 'lab.example', networks: ['10.1.2.0/24'] })
-    const { id } = await make('allocations', { ip: '10.1.2.9', hostname: 'db' })
-    t.match(
-      await anna(`POST allocations/${id}/move`, { ip: '10.1.9.9' }),
-      NAME_REFUSED,
-      'leaves its zone',
-    )
-    t.ok((await anna(`POST allocations/${id}/move`, { ip: '10.1.2.10' })).status < 300)
-  },
-)
+  await make('zones', { name: 'lab.example', networks: ['10.1.2.0/24'] })
+  const { id } = await make('allocations', { ip: '10.1.2.9', hostname: 'db' })
+  t.match(
+    await anna(`POST allocations/${id}/move`, { ip: '10.1.9.9' }),
+    NAME_REFUSED,
+    'leaves its zone',
+  )
+  t.ok((await anna(`POST allocations/${id}/move`, { ip: '10.1.2.10' })).status < 300)
+})
 
-testBoth('a member sets an Ansible setting only if it is defined', async (t, version) => {
-  const { admin, anna, make } = await startScoped(t, 'manage', version)
+t.test('a member sets an Ansible setting only if it is defined', async t => {
+  const { admin, anna, make } = await startScoped(t, 'manage')
   const stored = { ansible_user: 'deploy' }
   const custom_fields = { ansible_user: 'root' }
   const address = { network_id: 'net-3', ip: '10.1.2.9', custom_fields }

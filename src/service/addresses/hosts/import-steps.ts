@@ -1,48 +1,38 @@
-// Expands a command into the steps that it would run, so that an undo is checked like the edits that it consists of.
+// Lists the steps that a stored import or its undo would run.
 import {
   type Command,
   type ImportCommand,
   parseSteps,
   parseUndoRecords,
-  type TransactionStep,
   type UndoRecord,
 } from '../../../ledger/index.js'
 import type { Reads } from '../../../store/index.js'
-import { iterateChangesOf } from '../../history/undo/reads.js'
-import type { View } from '../../view.js'
 
-/** No command restores a single reservation, but the undo of a deletion does so with each one. */
-type ReservationRestore = { readonly type: 'reservation.restore'; readonly id: number }
+/** No command restores a single reservation, but an undo does so with each one that a source has removed. */
+type Restore = { readonly type: 'allocation.restore' | 'reservation.restore'; readonly id: number }
 
-export type Step = Command | TransactionStep | ImportCommand | ReservationRestore
+export type Step = ImportCommand | Restore
+export type ImportRun = Command<'import.apply'> | Command<'import.undo'>
 
-/** Whether the command's steps must be read from the stored state. */
-export function hasStoredSteps({ type }: Step): boolean {
-  return type === 'import.apply' || type === 'import.undo' || type === 'deletion.undo'
+export function runsImport(command: Command): command is ImportRun {
+  return command.type === 'import.apply' || command.type === 'import.undo'
 }
 
 /**
  * Yields null where the caller may pause.
- * @param view the unscoped view
  * @param userId an import of any other user has no steps here, because the ledger refuses the command
  */
-export function stepsOf(command: Command, view: View, userId: number): Iterable<Step | null> {
-  switch (command.type) {
-    case 'bulk':
-    case 'transaction':
-      return command.steps
-    case 'import.apply':
-      return stepsOfImport(command.uid, view.reads, userId)
-    case 'import.undo':
-      return stepsOfImportUndo(command.uid, view.reads, userId)
-    case 'deletion.undo':
-      return stepsOfDeletionUndo(command.revision, view)
-    default:
-      return [command]
-  }
+export function stepsOf(
+  { type, uid }: ImportRun,
+  reads: Reads,
+  userId: number,
+): Iterable<Step | null> {
+  return type === 'import.apply'
+    ? stepsOfImport(uid, reads, userId)
+    : stepsOfImportUndo(uid, reads, userId)
 }
 
-/** The preview has checked them too, but it may be outdated or come from an earlier release. */
+/** The preview has checked them too, but it may be outdated. */
 function* stepsOfImport(uid: string, reads: Reads, userId: number): Generator<Step> {
   const stored = reads.imports.import(uid)
   if (stored?.userId !== userId || !['planned', 'stopped'].includes(stored.state)) return
@@ -75,13 +65,6 @@ function* stepsOfUndoRecord(record: UndoRecord): Generator<Step | null> {
   for (const taken of record.took ?? []) if (taken.kind === 'lease') yield restoreStep(taken.id)
 }
 
-function* stepsOfDeletionUndo(revision: number, view: View): Generator<Step | null> {
-  for (const { entity, entityId: id } of iterateChangesOf(view, revision)) {
-    if (entity === 'allocation') yield restoreStep(id)
-    else yield entity === 'reservation' ? { type: 'reservation.restore', id } : null
-  }
-}
-
 function restoreStep(id: number): Step {
-  return { type: 'allocation.restore', id, ifRevision: null }
+  return { type: 'allocation.restore', id }
 }
