@@ -246,6 +246,9 @@ upgrade:
   # Upgrade hold, which keeps a rollback possible. While any node has this setting, the new features of this release
   # stay disabled.
   hold: false
+  # Confirms that every node was stopped for an upgrade that skips a release. Without it, a cluster member with such old
+  # data refuses to start. Remove it after the upgrade.
+  all_stopped: false
 
 state:
   # How often the nodes compare their data. A node whose data differs from the majority's stops serving.

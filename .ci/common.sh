@@ -63,12 +63,8 @@ conda() {
 }
 # `npm test` runs on the machine's Node, the oldest that we support. The other tiers run on the one that README recommends.
 on_node24() { PATH="/opt/node24/bin:$PATH" "$@"; }
-# test/programs compares with the last release. Upgrades and rollbacks need a release with a lower command version.
-# The builds run in sequence, so the second comes from the cache when both are the same release.
-build_releases() {
-  on_node24 node bin/build-release.mjs >"$notes/last-release-program" &&
-    on_node24 node bin/build-release.mjs --for-upgrade >"$notes/older-program"
-}
+# The upgrade tests and test/programs compare with the last release.
+build_last_release() { on_node24 node bin/build-release.mjs >"$notes/older-program"; }
 
 # install_and_build [COMMAND]: the command installs further programs. Exits if anything could not be installed.
 install_and_build() {
@@ -81,7 +77,7 @@ install_and_build() {
     conda /opt/node24 node nodejs=24
     # conda-forge's Node has no startup snapshot, without which starting a node takes nearly twice as long.
     .ci/startup-snapshot/add /opt/node24 || echo 'ci: Node 24 has no startup snapshot, so the tests take longer' >&2
-    install 'the earlier releases' build_releases &
+    install 'the last release' build_last_release &
     "$@"
     wait
   } &
@@ -94,8 +90,7 @@ install_and_build() {
   fi
   IPAM_OLDEST_NODE=$(dirname "$(command -v node)")
   IPAM_OLDER_PROGRAM=$(cat "$notes/older-program")
-  IPAM_LAST_RELEASE_PROGRAM=$(cat "$notes/last-release-program")
-  export IPAM_OLDEST_NODE IPAM_OLDER_PROGRAM IPAM_LAST_RELEASE_PROGRAM
+  export IPAM_OLDEST_NODE IPAM_OLDER_PROGRAM
 }
 
 # run_tests OPTION...: runs `npm test`, and keeps its output for `finish`.

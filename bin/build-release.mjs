@@ -1,6 +1,5 @@
 // Builds a release of releases.json from git's history, for the Node that runs this, and prints the path of its program.
 //   node bin/build-release.mjs [VERSION-OR-COMMIT]    the last release by default
-//   node bin/build-release.mjs --for-upgrade          the newest release with a lower command version than the source
 import { execFileSync, spawnSync } from 'node:child_process'
 import {
   chmodSync,
@@ -35,23 +34,12 @@ process.stdout.write(`${program}\n`)
 function findRelease(wanted) {
   const releases = JSON.parse(readFileSync(join(root, 'releases.json'), 'utf8'))
   if (wanted === undefined) return releases.at(-1)
-  if (wanted === '--for-upgrade') {
-    const current = currentCommandVersion()
-    return releases.findLast(({ commandVersion }) => commandVersion < current)
-  }
   const canBeCommit = wanted.length >= COMMIT_LENGTH_MIN
   const found = releases.findLast(
     ({ version, commit }) => version === wanted || (canBeCommit && commit.startsWith(wanted)),
   )
   const known = releases.map(({ version, commit }) => `${version} (${commit.slice(0, 8)})`)
   return found ?? fail(`${wanted} is no release. releases.json has ${known.join(', ')}.`)
-}
-
-/** Reads the source text, because CI runs this script before the checkout is built. */
-function currentCommandVersion() {
-  const file = join(root, 'src', 'ledger', 'declarations', 'command-versions.ts')
-  const match = readFileSync(file, 'utf8').match(/^export const COMMAND_VERSION = (\d+)/m)
-  return match ? Number(match[1]) : fail(`${file} does not set COMMAND_VERSION to a number.`)
 }
 
 /** The folder gets its name last, so that an interrupted build is never taken for a finished one. */

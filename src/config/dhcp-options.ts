@@ -12,11 +12,6 @@ export const dhcpOptions = [
     type: 'texts',
     default: null,
     unset: 'no DHCP server',
-    stricterIn: {
-      release: '1.2.0',
-      objection: (names: readonly string[]) =>
-        new Set(names).size > 8 ? 'it takes at most 8 interfaces' : null,
-    },
     help: `Interfaces on which this node serves DHCP, such as eth0. List up to ${INTERFACES_MAX}, each on a different segment and with an IPv4 address. An interface that is missing or down is served as soon as it comes up. Linux only`,
   },
   {

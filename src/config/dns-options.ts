@@ -30,7 +30,6 @@ export const dnsOptions = [
     type: 'integer',
     default: 15_000,
     min: 1,
-    unknownTo: '1.3.0',
     help: 'Maximum dynamic DNS updates a minute that this node accepts with one key. Further updates receive SERVFAIL',
   },
 ] as const satisfies readonly OptionSpec[]

@@ -26,7 +26,7 @@ export { environmentName, optionTable } from './option-table.js'
 export type { OutboundConfig } from './outbound-options.js'
 export { ownCertificateFault } from './own-certificate-fault.js'
 export { certifiedHostOf, type MemberAddresses, ownHosts, publicHosts } from './own-hosts.js'
-export { optionsRefusedBy, type RefusedOption } from './refused-options.js'
+export { optionsRefusedByPreviousRelease, type RefusedOption } from './refused-options.js'
 export { readSecondSecret, readSecret, type SecretFiles, secretFilesOf } from './secret-file.js'
 export type { HostPort, NodeSpec } from './values.js'
 export {

@@ -25,7 +25,6 @@ export const leaderOptions = [
     default: '2m',
     min: 1000,
     max: DAY_MS,
-    unknownTo: '1.2.0',
     help: 'How long a cluster problem must last, or a DHCP scope must go unserved, before an alert is raised. Set it longer than a planned restart takes',
   },
   {
@@ -66,7 +65,6 @@ export const leaderOptions = [
     key: 'webhooks.allow_unresolved',
     type: 'flag',
     default: false,
-    unknownTo: '1.5.0',
     help: 'Send a webhook to outbound.proxy even if the node cannot resolve its host name. Only the proxy can then restrict the addresses that such a webhook reaches',
   },
   {

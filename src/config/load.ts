@@ -36,6 +36,8 @@ export type Config = {
   readonly peerListen: readonly HostPort[]
   readonly join: boolean
   readonly holdsUpgrade: boolean
+  /** The operator confirms that no node runs an old release any longer. */
+  readonly areAllNodesStopped: boolean
   /** Whether /api/v1 needs a token. */
   readonly coreAuthMode: 'open' | 'required'
   readonly isCoreAuthChosen: boolean
@@ -271,6 +273,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     peerListen,
     join: values.join as boolean,
     holdsUpgrade: values['upgrade.hold'] as boolean,
+    areAllNodesStopped: values['upgrade.all_stopped'] as boolean,
     coreAuthMode: coreAuthentication(values['auth.core'] as Config['coreAuthMode'] | null, listen),
     isCoreAuthChosen: values['auth.core'] !== null,
     adminPasswordFile: values['auth.admin_password_file'] as string | null,

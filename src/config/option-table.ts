@@ -34,13 +34,10 @@ export type OptionSpec = {
   readonly oneOf?: readonly string[]
   readonly min?: number
   readonly max?: number
-  /** The newest release that does not know the option. Those before the first way back are not named. */
-  readonly unknownTo?: string
-  /** The newest release that refuses some values which are valid now, and its objection to a value; null if it has none. */
-  readonly stricterIn?: {
-    readonly release: string
-    readonly objection: (value: never) => string | null
-  }
+  /** Set if the previous release does not know the option, so that `ipam downgrade` names it. */
+  readonly isNew?: true
+  /** For an option that takes more values than it did: why the previous release refuses a value, or null if it accepts it. */
+  readonly previousObjection?: (value: never) => string | null
   /** The description shown in cluster.example.yaml and docs/reference/options.md. */
   readonly help: string
 }
@@ -77,7 +74,6 @@ export const optionTable = [
     type: 'text',
     default: null,
     unset: 'secret_file with .also appended',
-    unknownTo: '1.3.0',
     help: 'File containing a second secret, for use during secret rotation. The node accepts this secret, but never uses it to authenticate itself or to encrypt. The file need not exist',
   },
   {
@@ -149,7 +145,6 @@ export const optionTable = [
     default: '75s',
     min: 1000,
     max: 86_400_000,
-    unknownTo: '1.5.0',
     help: 'How long an idle HTTP connection stays open. Set it longer than your load balancer keeps its idle connections to the nodes',
   },
   {
@@ -311,8 +306,14 @@ export const optionTable = [
     key: 'upgrade.hold',
     type: 'flag',
     default: false,
-    unknownTo: '1.3.0',
     help: 'Upgrade hold, which keeps a rollback possible. While any node has this setting, the new features of this release stay disabled',
+  },
+  {
+    key: 'upgrade.all_stopped',
+    type: 'flag',
+    default: false,
+    isNew: true,
+    help: 'Confirms that every node was stopped for an upgrade that skips a release. Without it, a cluster member with such old data refuses to start. Remove it after the upgrade',
   },
   ...leaderOptions,
   ...outboundOptions,

@@ -9,14 +9,12 @@ export const outboundOptions = [
     type: 'proxy',
     default: null,
     unset: 'direct connections',
-    unknownTo: '1.5.0',
     help: 'URL of the HTTP proxy for OpenID Connect, the keys of workload issuers and webhooks, such as http://proxy.example.com:3128. It may contain a user name and password. Traffic between nodes never uses the proxy',
   },
   {
     key: 'outbound.no_proxy',
     type: 'destinations',
     default: null,
-    unknownTo: '1.5.0',
     help: 'Destinations that are reached without the proxy: domains with their subdomains, addresses and CIDRs. A domain or address may have a port',
   },
 ] as const satisfies readonly OptionSpec[]

@@ -23,7 +23,6 @@ export const raftOptions = [
     type: 'integer',
     default: 0,
     min: 0,
-    unknownTo: '1.4.0',
     help: 'Preference for this node as the leader. The leader transfers leadership to a healthy voter that has a higher priority. Any voter can still be elected. If the nodes share one configuration file, set the environment variable on each node instead',
   },
   {

@@ -160,14 +160,12 @@ export const signInOptions = [
     key: 'auth.oidc.subject_claim',
     type: 'text',
     default: 'sub',
-    unknownTo: '1.5.0',
     help: 'Claim by which a user is recognised, such as oid for Entra ID. People must not be able to choose its value',
   },
   {
     key: 'auth.oidc.required_claims',
     type: 'objects',
     default: null,
-    unknownTo: '1.5.0',
     help: 'Claims that a person must have to sign in, with their exact values, such as {hd: example.com}. In the environment variable, put the mapping in square brackets',
   },
   {
@@ -212,7 +210,6 @@ export const signInOptions = [
     key: 'auth.ldap.domains',
     type: 'texts',
     default: null,
-    unknownTo: '1.5.0',
     help: 'Names of the Active Directory domain, which people may add to their user name, as in CORP\\anna or anna@corp.example',
   },
   {

@@ -19,8 +19,7 @@ export {
   LOG_WAIT_MS_MAX,
   type LogProgress,
 } from './cluster/progress.js'
-export type { Release } from './cluster/releases.js'
-export { oldestWayBack, RELEASES } from './cluster/releases.js'
+export { PREVIOUS_RELEASE, type Release } from './cluster/releases.js'
 export type { MemberSecrets, SecretReport } from './cluster/secret-report.js'
 export {
   acceptsSecret,

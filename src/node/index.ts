@@ -21,7 +21,6 @@ export {
 } from './offline/directory-contents.js'
 export type { Downgrade } from './offline/downgrade-directory.js'
 export { DowngradeRefusal, downgradeDirectory } from './offline/downgrade-directory.js'
-export type { DowngradeSecrets } from './offline/downgrade-secrets.js'
 export type { RecoveryResult } from './offline/recover-directory.js'
 export { recoverDirectory } from './offline/recover-directory.js'
 export type { RecoveryPlan } from './offline/recovery-plan.js'

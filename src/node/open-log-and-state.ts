@@ -16,6 +16,7 @@ import {
 } from '../raft/index.js'
 import { Store, type StoreDependencies } from '../store/index.js'
 import type { CleanupStack } from './cleanup-stack.js'
+import { assertUpgradeWindow } from './cluster/upgrade-window.js'
 import { assertKnownVersion } from './cluster/versions.js'
 import { removeLeftovers } from './temporary-files.js'
 
@@ -31,11 +32,12 @@ export type NodeLog = {
 /**
  * The directory lock is taken first and released last.
  * @param closing collects the cleanup steps, which run in reverse order at shutdown
- * @throws a readable error if the directory is in use, is damaged or belongs to another node
+ * @throws a readable error if the directory is in use, is damaged, is too old or belongs to another node
  */
 export async function openLog(config: Config, log: Log, closing: CleanupStack): Promise<NodeLog> {
   const directory = await DataDirectory.open(config.dataDirectory, { nodeId: config.nodeId })
   closing.add('data directory', () => directory.close())
+  assertUpgradeWindow(config, directory.identity)
   await removeLeftovers(config.dataDirectory)
   const { dataUuid, term } = directory.identity
   const {

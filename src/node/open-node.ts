@@ -18,6 +18,7 @@ import {
   unlessAborted,
 } from './cluster/cluster-connection.js'
 import { describeUnresolvedPeers, peerLinksOf } from './cluster/unresolved-peers.js'
+import { describeVersionWait, waitForMinimumVersion } from './cluster/upgrade-window.js'
 import { upgradeHolders } from './cluster/versions.js'
 import { startDhcpReport } from './dhcp/dhcp-report.js'
 import { watchHealthierPeers } from './health/healthier-peers.js'
@@ -30,14 +31,14 @@ import {
   createWorkloads,
   firstAdminPasswordReader,
 } from './identity.js'
-import { startJobs } from './jobs/jobs.js'
+import { followMembership, startJobs } from './jobs/jobs.js'
 import { startHealthJobs } from './jobs/start-health-jobs.js'
 import { startPriorityJob } from './jobs/start-member-jobs.js'
 import { createTestDeliveries } from './jobs/test-deliveries.js'
 import { ruleFailureCounter } from './metrics/node-metrics.js'
 import { addScopeGauges } from './metrics/scope-metrics.js'
 import type { NodeEnvironment, NodeResources, RunningMember } from './node-resources.js'
-import { type NodeState, openLog, openState } from './open-log-and-state.js'
+import { openLog, openState } from './open-log-and-state.js'
 import { httpOptions, serviceOptions } from './options.js'
 import { startMember, versionViewOf } from './running-member.js'
 import { NodeSecrets } from './secrets/node-secrets.js'
@@ -224,7 +225,7 @@ async function join(
   ).finally(cancelWarning)
 }
 
-/** Starts Raft and the leader's jobs, then serves HTTP requests once the cluster is initialized. */
+/** Starts Raft. Once the cluster is initialized, starts the leader's jobs and serves requests. */
 async function run(
   opened: NodeResources,
   servers: readonly Server[],
@@ -238,15 +239,22 @@ async function run(
     return serveNothing(opened, stopReason)
   }
   const member = startMember(opened)
-  const clockChecked = startJobs(opened, member)
-  const handOver = startPriorityJob(opened, member)
+  followMembership(opened, member)
   let unavailable: string | null = null
   const { secretWatch } = member
   onReload(opened, () => {
     if (unavailable === null && !state.store.hasFailed()) secretWatch?.reload()
   })
-  void report.enter(() => secretWatch?.need() ?? describeWait(opened.joining.bootstrap, true))
-  await unlessAborted(unlessFailed(waitForGenesis(state.store), failed), nodeEnvironment.abort)
+  void report.enter(
+    () =>
+      secretWatch?.need() ??
+      describeVersionWait(state.store) ??
+      describeWait(opened.joining.bootstrap, true),
+  )
+  const versionReached = unlessFailed(waitForMinimumVersion(state.store), failed)
+  await unlessAborted(versionReached, nodeEnvironment.abort)
+  const clockChecked = startJobs(opened, member)
+  const handOver = startPriorityJob(opened, member)
   // A new leader checks the cluster's time. A single node leads at once, so wait for that before accepting writes.
   const { voters } = member.driver.status().membership
   if (voters.length === 1 && voters[0] === config.nodeId)
@@ -347,19 +355,6 @@ function msSinceLastContact({ transport }: ClusterConnection, nodeId: number): n
 
 function modeOf({ peerListen }: Config): 'standalone' | 'cluster' {
   return peerListen.length === 0 ? 'standalone' : 'cluster'
-}
-
-/** Resolves once the cluster's first command is applied locally. Until then there is nothing to read or change. */
-function waitForGenesis(store: NodeState['store']): Promise<void> {
-  return new Promise(resolve => {
-    const check = (): void => {
-      if (store.reads.cluster() === null) return
-      unsubscribe()
-      resolve()
-    }
-    const unsubscribe = store.onApplied(check)
-    check()
-  })
 }
 
 /** @throws the node's failure, if that comes first */

@@ -19,7 +19,7 @@ import { startPeerSearch } from './cluster/peer-search.js'
 import { signInFacts } from './cluster/sign-in-facts.js'
 import { SnapshotGate } from './cluster/snapshot-gate.js'
 import { logFinalUpgrade, noteHold } from './cluster/upgrade-hold.js'
-import { type VersionView, versionLimit } from './cluster/versions.js'
+import { opensOurState, type VersionView, versionLimit } from './cluster/versions.js'
 import { createDhcpDesk } from './dhcp/dhcp-desk.js'
 import { type DivergenceMonitor, startDivergenceMonitor } from './health/divergence-monitor.js'
 import { createHistoryConflictHandler } from './health/history-conflict.js'
@@ -56,7 +56,7 @@ export function startMember(opened: NodeResources): RunningMember {
     fail,
     gateway: () => gateway,
   })
-  const snapshotGate = new SnapshotGate({ peerVersions, clock: systemClock, log })
+  const snapshotGate = new SnapshotGate({ peerVersions, opensOurState, clock: systemClock, log })
   // Frames arrive only after the driver starts, by which time `comparison` and `gateway` exist.
   const driver = createDriver(opened, snapshotGate, {
     history: conflicts.history,

@@ -59,7 +59,6 @@ export {
 export { originFindings } from './restore/origin-findings.js'
 export type { SealedKind, SealedValue } from './restore/sealed-values.js'
 export {
-  inspectSealedValues,
   readSealedValues,
   replaceSealedValues,
 } from './restore/sealed-values.js'

@@ -34,7 +34,7 @@ export const COMMANDS: { readonly [command: string]: readonly string[] } = {
   'dhcp disable': ['net-1'],
   'dhcp off': ['net-1'],
   'dhcp set': ['net-1 --range 10.1.0.200-220', '--all --lease-time 2h'],
-  downgrade: ['--data-dir DIR/held --to 1.2.0'],
+  downgrade: ['--data-dir DIR/held --to 1.6.0'],
   vacuum: ['--data-dir DIR/held'],
   release: ['10.1.0.5', '10.1.0.5 db-1'],
   'grant delete': ['grant-1'],

@@ -1,9 +1,9 @@
 // Takes a cluster through the code blocks of compose.md or kubernetes.md, and checks each result.
 import { spawnSync } from 'node:child_process'
 import type { Test } from 'tap'
+import { PREVIOUS_RELEASE } from '../../src/lib/index.js'
 import { bashBlocks } from '../system/doc-code-blocks.js'
 import { until } from '../system/until.js'
-import { wayBackTo } from '../system/upgrade-back.js'
 import { cannotRunContainers } from './container.js'
 import { type ContainerLab, OLDER_PROGRAM, PASSWORD } from './container-lab.js'
 
@@ -47,7 +47,7 @@ export class Operator {
     const login = await until('admin exists', () => this.request(0, '/api/auth/login', credentials))
     this.#token = JSON.parse(login).access_token
     this.#token = JSON.parse(await this.request(0, '/api/v1/tokens', {})).token
-    await this.lab.shell(`echo OLD=${wayBackTo(OLDER_PROGRAM)} NEW=new IMAGE=ipam > variables`)
+    await this.lab.shell(`echo OLD=${PREVIOUS_RELEASE.version} NEW=new IMAGE=ipam > variables`)
   }
 
   request(slot: number, path: string, body?: object): Promise<string> {
@@ -95,7 +95,7 @@ export async function upgradeAndReturn(t: Test, operator: Operator): Promise<voi
   const { lab } = operator
   const { blocks, selectOldImage } = operator.platform
   const assertImage = (image: string) => t.same(lab.nodeImages, [image, image, image], image)
-  const oldImage = `ipam:${wayBackTo(OLDER_PROGRAM)}`
+  const oldImage = `ipam:${PREVIOUS_RELEASE.version}`
   await addData(t, operator)
 
   await upgrade(operator)

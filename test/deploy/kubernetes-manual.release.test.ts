@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
+import { PREVIOUS_RELEASE } from '../../src/lib/index.js'
 import { projectRoot } from '../support/processes.js'
 import { t } from '../support/tap.js'
-import { wayBackTo } from '../system/upgrade-back.js'
-import { ContainerLab, OLD_RELEASE, OLDER_PROGRAM, PASSWORD } from './container-lab.js'
+import { ContainerLab, OLD_RELEASE, PASSWORD } from './container-lab.js'
 import {
   cannotRunProcedures,
   Operator,
@@ -35,7 +35,7 @@ async function deploy(t: Test, release: string): Promise<Operator> {
   const kubectl = new SimulatedKubectl(lab)
   await lab.install('kubectl', invocation => kubectl.call(invocation))
   lab.images.set('ipam', release)
-  lab.images.set(`ipam:${wayBackTo(OLDER_PROGRAM)}`, OLD_RELEASE)
+  lab.images.set(`ipam:${PREVIOUS_RELEASE.version}`, OLD_RELEASE)
   lab.images.set('ipam:new', projectRoot())
   const data = {
     'cluster.secret': btoa('a secret for tests only'),

@@ -1,5 +1,5 @@
 // Runs alone: a real DHCP client gives up after a few seconds.
-// Three nodes are upgraded one by one while real clients renew. IPAM_OLDER_PROGRAM is a dist/bin/ipam.js from 1.1 on.
+// Three nodes are upgraded one by one while real clients renew. IPAM_OLDER_PROGRAM is the previous release's program.
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { create } from '../dns/nodes.js'

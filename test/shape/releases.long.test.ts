@@ -3,13 +3,13 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { BACKUP_FORMAT } from '../../src/backup/format.js'
-import { COMMAND_VERSION } from '../../src/ledger/declarations/command-versions.js'
-import { RELEASES as KNOWN_RELEASES } from '../../src/lib/index.js'
+import * as versions from '../../src/ledger/declarations/command-versions.js'
+import { PREVIOUS_RELEASE } from '../../src/lib/index.js'
 import { SCHEMA_VERSION } from '../../src/store/migrations/index.js'
 import { projectRoot } from '../support/processes.js'
 import { LAST_RELEASE, RELEASES, type Release } from '../support/releases.js'
 import { t } from '../support/tap.js'
-import { WRITES_BY_VERSION } from '../system/upgrade-gate.js'
+import { NEW_WRITES } from '../system/upgrade-gate.js'
 
 /** Where releases have declared their versions. To search all of `src` would take seconds. */
 const SOURCES = ['src/backup', 'src/ledger/*command-versions.ts']
@@ -33,7 +33,7 @@ function readFromGit(commit: string): Release {
 t.test('the source has the formats of the last release, or the next ones', async t => {
   const current = {
     schema: SCHEMA_VERSION,
-    commandVersion: COMMAND_VERSION,
+    commandVersion: versions.COMMAND_VERSION,
     backupFormat: BACKUP_FORMAT,
   }
   for (const format of ['schema', 'commandVersion', 'backupFormat'] as const) {
@@ -48,16 +48,20 @@ t.test('the source has the formats of the last release, or the next ones', async
   }
 })
 
-t.test('the program knows every release', async t => {
-  t.strictSame(
-    KNOWN_RELEASES.map(({ isWayBack: _, ...release }) => release),
-    RELEASES.map(({ version, schema, commandVersion }) => ({ version, schema, commandVersion })),
-  )
+t.test('the upgrade window begins at the last release', async t => {
+  const { version, schema, commandVersion } = LAST_RELEASE
+  t.strictSame(PREVIOUS_RELEASE, { version, schema, commandVersion })
+  t.equal(versions.COMMAND_VERSION_MIN, commandVersion)
 })
 
-t.test('the upgrade test has writes for the newest command version', async t => {
-  t.ok(WRITES_BY_VERSION.has(COMMAND_VERSION), 'add them to test/system/upgrade-gate.ts')
-})
+t.test(
+  'the upgrade test has writes if a rule depends on the unreleased command version',
+  async t => {
+    const { COMMAND_VERSION: _, ...gates } = versions
+    const hasNewRule = Object.values(gates).some(version => version > LAST_RELEASE.commandVersion)
+    t.equal(NEW_WRITES.length > 0, hasNewRule, 'list them in test/system/upgrade-gate.ts')
+  },
+)
 
 t.test('every release of the changelog is listed, but for one that is being made', async t => {
   const changelog = readFileSync(join(projectRoot(), 'CHANGELOG.md'), 'utf8')

@@ -1,8 +1,10 @@
 // Schema migrations: a database from an older release ends up identical to one that this release writes, and stays
 // usable.
+
 import { copyFileSync, cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
+import { PREVIOUS_RELEASE } from '../../src/lib/index.js'
 import { checkState } from '../../src/store/index.js'
 import {
   lossesOfReverse,
@@ -12,7 +14,6 @@ import {
 } from '../../src/store/migrations/index.js'
 import { type Database, openDatabase } from '../../src/store/open.js'
 import { readGoldenLog } from '../support/golden-log.js'
-import { OLDEST_WAY_BACK } from '../support/held-directory.js'
 import { t } from '../support/tap.js'
 import {
   createNetwork,
@@ -123,34 +124,15 @@ t.test('migrating twice changes nothing', async t => {
   db.close()
 })
 
-// Between them these logs have idempotency keys, alerts, zones, records, leases and imports, up to command version 16.
-for (const log of [1, 3, 9, 14]) {
-  t.test(`the reverse gives the older schema and the same rows, for log ${log}`, async t => {
-    const { schema } = OLDEST_WAY_BACK
-    const path = join(await replayed(log), FILE)
-    const older = join(temporaryDirectory(t), 'older.db')
-    writeAs(schema, path, older)
-    const db = openDatabase(path, { mode: 'write', cacheBytes: 1 << 20 })
-    t.strictSame(lossesOfReverse(db, schema), [])
-    migrateBack(db, schema)
-    db.close()
-    t.strictSame(contentOf(path), contentOf(older))
-  })
-}
-
-t.test('what an older schema has no place for is named', async t => {
-  const db = openDatabase(join(await replayed(15), FILE), { mode: 'write', cacheBytes: 1 << 20 })
-  t.teardown(() => void db.close())
-  // The log has all the others.
-  db.exec('UPDATE zones SET ns_ttl = 3600')
-  t.strictSame(
-    lossesOfReverse(db, 15).map(loss => loss.replace(/ \(\d+\)$/, '')),
-    [
-      'DHCP settings of addresses',
-      'further MACs of addresses',
-      'DNS records of a newer type or form',
-      'zones with a TTL for their NS',
-      'alerts about the cluster',
-    ],
-  )
+// Log 18 has the previous release's command version, so its rows must fit that release's schema.
+t.test('the reverse gives the older schema and the same rows', async t => {
+  const { schema } = PREVIOUS_RELEASE
+  const path = join(await replayed(18), FILE)
+  const older = join(temporaryDirectory(t), 'older.db')
+  writeAs(schema, path, older)
+  const db = openDatabase(path, { mode: 'write', cacheBytes: 1 << 20 })
+  t.strictSame(lossesOfReverse(db, schema), [])
+  migrateBack(db, schema)
+  db.close()
+  t.strictSame(contentOf(path), contentOf(older))
 })

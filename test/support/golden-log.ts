@@ -40,9 +40,11 @@ export function goldenLogPath(number: number): string {
  * reservations and alerts; 4: regions and per-user data; 5: clock corrections; 6: details of VRFs, tags and numbers;
  * 7: repairs, bugs in rules, and transactions of every kind; 8: ranges, addresses outside networks, named VLANs;
  * 9: teams, grants, narrowed tokens, identity providers and holders; 10: imports with short steps;
- * 11: promises to DHCP clients, and warnings; 12: command version 14; 13: invitations; 14 to 17: command versions 16 to 19.
+ * 11: promises to DHCP clients, and warnings; 12: command version 14; 13: invitations; 14 to 19: command versions 16 to 21.
  */
-export const goldenLogs = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18] as const
+export const goldenLogs = [
+  1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19,
+] as const
 
 export function readGoldenLog(number = 1): GoldenLog {
   return parseGoldenLog(readFileSync(goldenLogPath(number), 'utf8'))

@@ -2,15 +2,13 @@
 import { mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { oldestWayBack, type Release } from '../../src/lib/index.js'
+import type { Release } from '../../src/lib/index.js'
 import { createLogForNewCluster, freshIdentity, readIdentity } from '../../src/raft/index.js'
 import { currentDatabasePath } from '../../src/store/directory-layout.js'
 import { Store } from '../../src/store/index.js'
 import { migrate } from '../../src/store/migrations/index.js'
 import { type Database, openDatabase } from '../../src/store/open.js'
 import { EntryMaker, membership, silentLog } from '../store/support.js'
-
-export const OLDEST_WAY_BACK = oldestWayBack(1) as Release
 
 const CLUSTER_UUID = 'b5c0c2f4-0000-4000-8000-000000000001'
 const CACHE_BYTES = 1 << 20

@@ -1,10 +1,9 @@
 // Takes a cluster of the older release up with `upgrade.hold`, and back with `ipam downgrade`, while it is in use.
 import { deepStrictEqual } from 'node:assert'
-import { execFile, spawnSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import type { Test } from 'tap'
-import { COMMAND_VERSION } from '../../src/ledger/index.js'
-import { RELEASES } from '../../src/lib/index.js'
+import { PREVIOUS_RELEASE } from '../../src/lib/index.js'
 import { Crowd } from '../dhcp/crowd.js'
 import type { Lab, LabNode } from '../dhcp/lab.js'
 import { createScope, LARGE_NETWORK, leasesOf } from '../dhcp/scopes.js'
@@ -31,7 +30,6 @@ export type Trip = {
   readonly lab: Lab
   readonly nodes: readonly LabNode[]
   readonly program: string
-  readonly version: string
   /** The first node. */
   readonly site: Site
   readonly writersNetworkId: string
@@ -53,21 +51,8 @@ type Written = {
   readonly keyed: readonly KeyedWrite[]
 }
 
-/** @returns that program's release, or null if it is too old for `ipam downgrade` */
-export function wayBackTo(program: string): string | null {
-  // The first release has no such flag, and prints nothing here.
-  const [, version] = spawnSync(process.execPath, [program, '--version'])
-    .stdout.toString()
-    .split(/\s/)
-  const release = RELEASES.findLast(each => each.version === version)
-  if (release !== undefined && release.commandVersion >= COMMAND_VERSION)
-    throw new Error(
-      `${version} has the current command version, so the rollback cannot run. Use the program from \`node bin/build-release.mjs --for-upgrade\`.`,
-    )
-  return release?.isWayBack ? release.version : null
-}
-
-export function downgrade(daemon: Daemon, version: string): ReturnType<typeof runIpam> {
+export function downgrade(daemon: Daemon): ReturnType<typeof runIpam> {
+  const { version } = PREVIOUS_RELEASE
   return runIpam('downgrade', '--data-dir', dataDirectoryOf(daemon), '--to', version, '--yes')
 }
 
@@ -107,7 +92,7 @@ export async function goUpAndBack(t: Test, trip: Trip): Promise<void> {
   await checkReplays(t, site, [...ofOlder, ...ofOne])
   t.match((await call(site.url, '/api/v1/cluster/status')).body, {
     command_version: commandVersion,
-    upgrade: { held_by: [1, 2, 3], back_to: trip.version },
+    upgrade: { held_by: [1, 2, 3], back_to: PREVIOUS_RELEASE.version },
   })
 
   const importIds = [written.appliedId, written.previewedId]
@@ -128,10 +113,10 @@ export function withHold({ options: { program: _, ...options } }: Daemon): Daemo
   return new Daemon({ ...options, environment })
 }
 
-async function takeBack(t: Test, { program, version }: Trip, member: Member): Promise<void> {
+async function takeBack(t: Test, { program }: Trip, member: Member): Promise<void> {
   const { older, held } = member
   await held.end('SIGTERM')
-  const { code, text } = await downgrade(held, version)
+  const { code, text } = await downgrade(held)
   if (code !== 0) throw new Error(`ipam downgrade ended with ${code}: ${text}`)
   const check = [program, 'check', '--data-dir', dataDirectoryOf(older)]
   await t.resolves(promisify(execFile)(process.execPath, check), 'the older ipam check is content')

@@ -1,16 +1,17 @@
 // Three nodes are upgraded with the upgrade hold under load, backed up and rolled back. Both releases must restore that
-// backup. IPAM_OLDER_PROGRAM is the dist/bin/ipam.js of release 1.2.0 or later.
+// backup. IPAM_OLDER_PROGRAM is the dist/bin/ipam.js of the previous release.
 import { execFile } from 'node:child_process'
 import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import type { Test } from 'tap'
+import { PREVIOUS_RELEASE } from '../../src/lib/index.js'
 import { type Daemon, dataDirectoryOf, ipamProgram } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { killOnTeardown, startCluster } from './cluster-of-three.js'
 import { checkStatesAgree } from './cluster-queries.js'
 import { call, createNetwork } from './http.js'
-import { downgrade, wayBackTo, withHold } from './upgrade-back.js'
+import { downgrade, withHold } from './upgrade-back.js'
 import {
   createToken,
   olderProgram,
@@ -19,13 +20,12 @@ import {
   withTestOptions,
 } from './upgrade-daemons.js'
 import { differencesAfterRestore, fillFeatures, readListsAfterRestore } from './upgrade-features.js'
-import { listPathsOf, readLists, withoutLaterEntries } from './upgrade-lists.js'
+import { listPathsOf, readLists } from './upgrade-lists.js'
 import { fillPlan, WRITERS_PREFIX, write } from './upgrade-plan.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
 const WRITES_PER_STAGE = 30
-const version = olderProgram === undefined ? null : wayBackTo(olderProgram)
-const skip = version === null && 'IPAM_OLDER_PROGRAM names no release that supports a rollback'
+const skip = olderProgram === undefined && 'IPAM_OLDER_PROGRAM names no older program'
 
 type Member = { readonly older: Daemon; readonly held: Daemon }
 type Load = { readonly members: readonly Member[]; readonly networkId: string }
@@ -50,7 +50,7 @@ t.test('a backup from the upgrade hold is restored after a rollback', { skip }, 
 
   const beforeBackup = await replaceUnderLoad(t, load, upgrade)
   t.match((await call(url, '/api/v1/cluster/status')).body, {
-    upgrade: { held_by: [1, 2, 3], back_to: version },
+    upgrade: { held_by: [1, 2, 3], back_to: PREVIOUS_RELEASE.version },
   })
   // The writers have stopped, so the backup must contain exactly these lists.
   const backedUp = await readLists(site, paths)
@@ -82,13 +82,11 @@ t.test('a backup from the upgrade hold is restored after a rollback', { skip }, 
   }
 })
 
-/** Drops the fields that an older release's responses lack. Every row is kept, except for the kinds that 1.2.0 does not export. */
+/** Drops the fields that an older release's responses lack. Every row is kept. */
 function withFieldsOf<T>(model: unknown, value: T): T {
   if (!(model instanceof Object && value instanceof Object)) return value
-  if (Array.isArray(value)) {
-    const rows = version === '1.2.0' ? (withoutLaterEntries(model, value) as unknown[]) : value
-    return rows.map((row, at) => withFieldsOf(Reflect.get(model, at), row)) as T
-  }
+  if (Array.isArray(value))
+    return value.map((row, at) => withFieldsOf(Reflect.get(model, at), row)) as T
   const shared = Object.entries(value).filter(([name]) => name in model)
   return Object.fromEntries(
     shared.map(([name, field]) => [name, withFieldsOf(Reflect.get(model, name), field)]),
@@ -112,7 +110,7 @@ async function upgrade({ older, held }: Member): Promise<void> {
 
 async function rollBack({ older, held }: Member): Promise<void> {
   await held.end('SIGTERM')
-  const { code, text } = await downgrade(held, version ?? '')
+  const { code, text } = await downgrade(held)
   if (code !== 0) throw new Error(`ipam downgrade ended with ${code}: ${text}`)
   await start(older)
 }

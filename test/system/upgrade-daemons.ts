@@ -7,18 +7,15 @@ import { type ClusterOfThree, startCluster } from './cluster-of-three.js'
 import { shiftedClockArgs, withClockShifted } from './shifted-clock.js'
 import { signIn } from './signed-in.js'
 import { until } from './until.js'
-import { type Trip, wayBackTo } from './upgrade-back.js'
+import type { Trip } from './upgrade-back.js'
 import { write } from './upgrade-plan.js'
 
 export const { IPAM_OLDER_PROGRAM: olderProgram } = process.env
 export const ADMIN = { username: 'admin', password: 'a password for tests' }
 
 /** The same daemon, running the older version. */
-export function withOlderVersion({ options }: Daemon): Daemon {
-  return new Daemon({
-    ...options,
-    ...(olderProgram === undefined ? {} : { program: olderProgram }),
-  })
+export function withOlderVersion({ options }: Daemon, program = olderProgram): Daemon {
+  return new Daemon({ ...options, ...(program === undefined ? {} : { program }) })
 }
 
 export function withCurrentVersion({ options: { program: _, ...options } }: Daemon): Daemon {
@@ -56,8 +53,8 @@ export async function standalone(directory: string, name: string): Promise<Daemo
 }
 
 type OlderCluster = ClusterOfThree & {
-  /** null if that release has no way back, or this machine has no lab for the DHCP clients. */
-  readonly wayBack: Pick<Trip, 'lab' | 'nodes' | 'program' | 'version'> | null
+  /** null if this machine has no lab for the DHCP clients. */
+  readonly wayBack: Pick<Trip, 'lab' | 'nodes' | 'program'> | null
 }
 
 export async function startOlderCluster(
@@ -65,9 +62,8 @@ export async function startOlderCluster(
   program: string,
   clockShiftMs: number,
 ): Promise<OlderCluster> {
-  const version = wayBackTo(program)
-  const skip = version === null ? 'the older release supports no rollback' : needsLab().skip
-  if (version === null || skip) {
+  const { skip } = needsLab()
+  if (skip) {
     // CI does not allow this skip, so it fails if the rollback is left out.
     await t.test('the upgrade is held and rolled back', { skip }, async () => undefined)
     const cluster = await startCluster(t, daemon =>
@@ -88,6 +84,6 @@ export async function startOlderCluster(
     directory: lab.directory,
     daemons: nodes.map(({ daemon }) => daemon),
     urls: nodes.map(({ url }) => url),
-    wayBack: { lab, nodes, program, version },
+    wayBack: { lab, nodes, program },
   }
 }

@@ -1,5 +1,7 @@
 // Fills a cluster of release 1.1 or later with what 1.0 lacks: zones, DHCP, teams, holders and the like.
 import { createScope, type Lease, leasesOf } from '../dhcp/scopes.js'
+import { commandVersionOf } from './cluster-queries.js'
+import { call } from './http.js'
 import { until } from './until.js'
 import { differences, type Lists, readLists, withoutRows } from './upgrade-lists.js'
 import { type Import, runImport, type Site, write } from './upgrade-plan.js'
@@ -25,6 +27,7 @@ export async function fillFeatures(site: Site): Promise<string[]> {
   const sighting = { ip: '192.168.5.240', mac_address: '52:54:00:05:00:02', source: 'neighbor' }
   await write(site, '/api/v1/sightings', { sightings: [sighting], scanned: [SCOPE_CIDR] })
   await addSubscriptions(site)
+  await addLaterFeatures(site, id)
   const ofNetwork = [
     'dhcp',
     'dhcp/leases',
@@ -162,4 +165,38 @@ async function addNetBoxObjects(site: Site): Promise<void> {
     await write(site, `/api/${list}/`, { name: 'Lab', slug: 'lab' })
   // Outside every network.
   await write(site, '/api/ipam/ip-addresses/', { address: '192.0.2.7/24' })
+}
+
+/** Stores what the releases after 1.2.0 added, as far as this one has it. */
+async function addLaterFeatures(site: Site, networkId: string): Promise<void> {
+  const version = await commandVersionOf(site.url)
+  if (version >= 17) await addRecordTypesAndDhcpSettings(site, networkId)
+  if (version >= 18)
+    await write(site, `${ZONE}/keys`, { name: 'certs', names: ['*'], types: ['TXT'] })
+  if (version >= 19) {
+    await write(site, '/api/v1/networks', { cidr: '192.168.8.0/24', tags: ['site=bonn-old'] })
+    await write(site, '/api/v1/sites/bonn-old/rename', { name: 'bonn-new' })
+  }
+  const webhook = { url: 'http://127.0.0.1:9/hook', actions: ['zone_deleted'] }
+  if (version >= 20)
+    await write(site, '/api/v1/webhooks', { ...webhook, authorization: 'Bearer abc' })
+}
+
+async function addRecordTypesAndDhcpSettings(site: Site, networkId: string): Promise<void> {
+  const records = [
+    { name: 'lab.example', type: 'CAA', data: '0 issue "ca.example"' },
+    { name: 'annex.lab.example', type: 'NS', data: 'ns.annex.example' },
+    { name: 'odd.lab.example', type: 'TYPE65280', data: '\\# 1 07' },
+    { name: 'brief.lab.example', type: 'A', data: '192.168.5.9', ttl: 30 },
+    { name: 'labels.lab.example', type: 'TXT', strings: ['txtvers=1', 'rp=labels'] },
+  ]
+  for (const record of records) await write(site, `${ZONE}/records`, record)
+  await write(site, ZONE, { ns_ttl: 86_400 }, 'PATCH')
+  const rules = [{ name: 'phones', match: { mac: ['00:04:f2:*'] }, deny: true }]
+  await write(site, `/api/v1/networks/${networkId}/dhcp`, { rules }, 'PATCH')
+  const { body } = await call(site.url, '/api/v1/allocations')
+  const hosts = body as { id: string; hostname: string }[]
+  const printer = hosts.find(({ hostname }) => hostname === 'printer')
+  const settings = { lease_time: 600, other_macs: ['52:54:00:05:00:03'] }
+  await write(site, `/api/v1/allocations/${printer?.id}/dhcp`, settings, 'PATCH')
 }

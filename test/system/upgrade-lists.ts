@@ -123,7 +123,7 @@ const CORRECTED = /subnet_id: 0 became null$|utilization_percentage: 0 became 0\
 /** Releases up to 1.2.0 stored these, and did not export them. */
 const LATER_ENTRIES: readonly unknown[] = ['hold', 'tag', 'field']
 
-export function withoutLaterEntries(before: unknown, after: unknown): unknown {
+function withoutLaterEntries(before: unknown, after: unknown): unknown {
   const isLater = (row: unknown) => isObject(row) && LATER_ENTRIES.includes(row.entry)
   const isOlder = Array.isArray(before) && !before.some(isLater)
   return isOlder && Array.isArray(after) ? after.filter(row => !isLater(row)) : after

@@ -1,17 +1,14 @@
 // Starts first: it takes minutes.
-// Tests upgrading from an older version. IPAM_OLDER_PROGRAM is the path of its dist/bin/ipam.js, which
-// `node bin/build-release.mjs --for-upgrade` prints.
+// Tests upgrading from the previous release. IPAM_OLDER_PROGRAM is the path of its dist/bin/ipam.js, which
+// `node bin/build-release.mjs` prints.
 import { execFileSync } from 'node:child_process'
 import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
-import { currentDatabasePath } from '../../src/store/directory-layout.js'
-import { openDatabase } from '../../src/store/open.js'
-import { BLOCK_LINES } from '../../src/store/tables/change-packer.js'
 import { type Daemon, dataDirectoryOf, ipamProgram } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
-import { checkStatesAgree, listAllocations, untilNewestVersion } from './cluster-queries.js'
+import { checkStatesAgree, untilNewestVersion } from './cluster-queries.js'
 import { type Allocation, allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { adjustableClock, shiftedClockArgs, withClockShifted } from './shifted-clock.js'
@@ -26,28 +23,27 @@ import {
   withOlderVersion,
   withTestOptions,
 } from './upgrade-daemons.js'
-import { differencesAfterRestore, fillFeatures, readListsAfterRestore } from './upgrade-features.js'
-import { checkNewWrites, type NewWrite, newWritesOf, storeReleasedWrites } from './upgrade-gate.js'
+import { differencesAfterRestore, readListsAfterRestore } from './upgrade-features.js'
+import { checkNewWrites, type NewWrite, newWritesOf } from './upgrade-gate.js'
 import {
   differences,
   emptyLists,
   type History,
   historyDifferences,
   type Lists,
-  listPathsOf,
   readHistory,
   readLists,
   withoutRows,
 } from './upgrade-lists.js'
 import {
-  fillPlan,
-  IMPORT_ROWS,
-  previewImport,
-  runImport,
-  type Site,
-  WRITERS_PREFIX,
-  write,
-} from './upgrade-plan.js'
+  checkImports,
+  checkUndo,
+  LAST_OLD_CIDR,
+  type Older as OlderData,
+  prepareOlder,
+  stopAndCheck,
+} from './upgrade-older.js'
+import { previewImport, runImport, type Site, WRITERS_PREFIX, write } from './upgrade-plan.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
 const skip = olderProgram === undefined ? 'IPAM_OLDER_PROGRAM names no older program' : false
@@ -59,24 +55,10 @@ const CLIENTS = 6
 /** Before the first node is replaced, and after each. */
 const WRITES_PER_STAGE = 500
 /** Networks whose creation ends a reading of history. */
-const LAST_OLD_CIDR = '203.0.113.0/25'
 const LAST_BACK_CIDR = '203.0.113.128/26'
 const LAST_NEW_CIDR = '203.0.113.192/26'
 
-/** The ids of two imports. */
-type Imports = { readonly applied: string; readonly previewed: string }
-
-/** What the older version was given, and what it answered. */
-type Older = {
-  readonly writersNetworkId: string
-  readonly lease: Allocation
-  /** null if that version has none. */
-  readonly imports: Imports | null
-  readonly newWrites: readonly NewWrite[]
-  readonly paths: readonly string[]
-  readonly lists: Lists
-  readonly history: History
-}
+type Older = OlderData & { readonly newWrites: readonly NewWrite[] }
 
 t.test('three nodes are upgraded one by one while clients write', { skip }, async t => {
   // Reports of the last 30 days are compared before and after the upgrade, so both readings must fall on one day in UTC.
@@ -89,7 +71,9 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
   const { daemons, urls, wayBack } = cluster
   const [url = ''] = urls
   const site = { url, token: await createToken(url) }
-  const backedUp = await prepareOlder(site)
+  const newWrites: NewWrite[] = []
+  const addNewWrites = async () => newWrites.push(...(await newWritesOf(site)))
+  const backedUp = { ...(await prepareOlder(site, addNewWrites)), newWrites }
   const backup = join(directory, 'older.backup')
   execFileSync(process.execPath, [olderProgram ?? '', 'backup', backup, '--server', url])
   const older = wayBack ? await afterWayBack(t, { ...wayBack, site }, backedUp) : backedUp
@@ -119,7 +103,7 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
   t.equal(await statusOf(url, older.lease), 'allocated')
   for (const daemon of upgraded) await stopAndCheck(t, daemon, older)
   if (wayBack) {
-    const refusal = await downgrade(upgraded[0] as Daemon, wayBack.version)
+    const refusal = await downgrade(upgraded[0] as Daemon)
     t.match(
       refusal,
       { code: 1, text: /The cluster uses command version/ },
@@ -150,27 +134,6 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
   })
 })
 
-/** Fills the older cluster, and notes what it answers. */
-async function prepareOlder(site: Site): Promise<Older> {
-  const { url } = site
-  await fillPlan(site)
-  await write(site, '/api/v1/vrfs', { name: 'writers' })
-  const network = { cidr: `${WRITERS_PREFIX}16.0.0/12`, vrf: 'writers' }
-  const { id } = await write(site, '/api/v1/networks', network)
-  const lease = await allocate(url, { network_id: id, ttl_hours: 5 })
-  const paths = await listPathsOf(url)
-  const hasZones = paths.includes('/api/v1/zones')
-  if (hasZones) paths.push(...(await fillFeatures(site)))
-  if (hasZones) await storeReleasedWrites(site)
-  const newWrites = hasZones ? await newWritesOf(site) : []
-  const imports = paths.includes('/api/v1/imports') ? await prepareImports(site) : null
-  if (imports) paths.push(...Object.values(imports).map(each => `/api/v1/imports/${each}/rows`))
-  await createNetwork(url, LAST_OLD_CIDR)
-  const lists = await readLists(site, paths)
-  const history = await readHistory(site, LAST_OLD_CIDR)
-  return { writersNetworkId: id, lease, imports, newWrites, paths, lists, history }
-}
-
 /** @returns what the older version answers once the cluster has been up with the hold, and is back */
 async function afterWayBack(t: Test, trip: Omit<Trip, keyof Older>, older: Older): Promise<Older> {
   const { site } = trip
@@ -179,12 +142,6 @@ async function afterWayBack(t: Test, trip: Omit<Trip, keyof Older>, older: Older
   const history = await readHistory(site, LAST_BACK_CIDR)
   t.same(historyDifferences(older.history, history), [], 'the history after the way back')
   return { ...older, lists: await readLists(site, older.paths), history }
-}
-
-async function prepareImports(site: Site): Promise<Imports> {
-  const applied = await previewImport(site.url, '192.168.100')
-  await runImport(site, applied, 'apply')
-  return { applied, previewed: await previewImport(site.url, '192.168.102') }
 }
 
 /** @returns the id of an import that a new node previewed while the others were old, if those have imports */
@@ -247,36 +204,6 @@ async function checkSameLists(
   }
   t.comment(`${older.paths.length} lists and ${older.history.audit.length} changes were compared`)
   t.comment(`empty lists: ${emptyLists(older.lists).join(' ')}`)
-}
-
-/** What the older version applied is undone, and what it previewed is applied and undone. */
-async function checkImports(t: Test, site: Site, { imports }: Older): Promise<void> {
-  if (!imports) return t.comment('the older version has no import')
-  t.match(await runImport(site, imports.previewed, 'apply'), { state: 'applied' })
-  t.equal(await countImported(site), 2 * IMPORT_ROWS)
-  await checkUndo(t, site, imports.applied)
-  await checkUndo(t, site, imports.previewed)
-}
-
-async function checkUndo(t: Test, site: Site, id: string): Promise<void> {
-  const count = await countImported(site)
-  t.match(await runImport(site, id, 'undo'), { state: 'undone', kept: 0 })
-  t.equal(await countImported(site), count - IMPORT_ROWS, 'its rows are gone')
-}
-
-async function stopAndCheck(t: Test, daemon: Daemon, { history }: Older): Promise<void> {
-  await daemon.end('SIGTERM')
-  const directory = dataDirectoryOf(daemon)
-  t.match(await runIpam('check', '--data-dir', directory), { code: 0 })
-  const path = currentDatabasePath(directory) as string
-  const db = openDatabase(path, { mode: 'read', cacheBytes: 1 << 20 })
-  const packed = db.prepare('SELECT total(line_count) FROM change_blocks').pluck().get() as number
-  db.close()
-  t.ok(packed > history.audit.length - BLOCK_LINES, `${packed} changes are packed`)
-}
-
-async function countImported({ url }: Site): Promise<number> {
-  return (await listAllocations(url)).filter(row => row.hostname?.startsWith('imported-')).length
 }
 
 t.test(

@@ -1,16 +1,12 @@
-// ipam downgrade: prepares a stopped node's directory for an earlier release. Without --yes, it only checks.
+// ipam downgrade: prepares a stopped node's directory for the previous release. Without --yes, it only checks.
 import { Command } from 'commander'
 import {
   ConfigError,
-  loadGivenOptions,
-  optionsRefusedBy,
+  optionsRefusedByPreviousRelease,
   type RefusedOption,
-  readSecondSecret,
-  readSecret,
-  secretFilesOf,
 } from '../../config/index.js'
-import { pathExists, RELEASES, type Release } from '../../lib/index.js'
-import type { Downgrade, DowngradeSecrets } from '../../node/index.js'
+import { PREVIOUS_RELEASE, pathExists } from '../../lib/index.js'
+import type { Downgrade } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import {
   becomeOwnerOf,
@@ -33,15 +29,12 @@ type ConfigReport = {
   readonly refusedOptions: readonly RefusedOption[]
 }
 
-const WAYS_BACK = RELEASES.filter(({ isWayBack }) => isWayBack)
-const CHOICES = WAYS_BACK.map(({ version }) => version).join(' or ')
-
 export function downgradeCommand(io: ProcessIo): Command {
   return withDirectoryOptions(
     new Command('downgrade'),
     'directory of the Raft log and the database',
   )
-    .option('--to <version>', `release to roll back to: ${CHOICES}`)
+    .option('--to <version>', `release to roll back to: ${PREVIOUS_RELEASE.version}`)
     .option('--dry-run', 'only check whether the node can be rolled back')
     .option('--yes', 'convert the data directory; no data is lost')
     .option('--json', 'print the report as JSON')
@@ -51,17 +44,16 @@ export function downgradeCommand(io: ProcessIo): Command {
 }
 
 async function downgrade(options: DowngradeOptions, io: ProcessIo): Promise<void> {
-  const release = releaseNamed(options.to)
+  requirePreviousRelease(options.to)
   const dataDir = dataDirectoryOf(options, io.environment)
   if (!pathExists(dataDir))
     throw new CommandError(`there is no directory ${dataDir}`, exitCodes.usage)
-  const config = checkConfig(release, options, io)
-  const secrets = readSecrets(options, io)
+  const config = checkConfig(options, io)
   const { DowngradeRefusal, downgradeDirectory, loadDriver } = await import('../../node/index.js')
   loadDriver()
   becomeOwnerOf(dataDir)
   const isDryRun = options.dryRun === true || options.yes !== true
-  const result = await downgradeDirectory(dataDir, release, { isDryRun, secrets }).catch(error => {
+  const result = await downgradeDirectory(dataDir, { isDryRun }).catch(error => {
     const { message, code } = error as NodeJS.ErrnoException
     if (code === 'directory-in-use')
       throw new CommandError(`${dataDir} is in use: stop the node first`, exitCodes.refused)
@@ -83,52 +75,30 @@ async function downgrade(options: DowngradeOptions, io: ProcessIo): Promise<void
 }
 
 /** @throws CommandError */
-function releaseNamed(version: string | undefined): Release {
-  const release = WAYS_BACK.find(each => each.version === version)
-  if (release !== undefined) return release
-  throw new CommandError(`${whyNot(version)}: --to takes ${CHOICES}`, exitCodes.usage)
-}
-
-function whyNot(version: string | undefined): string {
-  if (version === undefined) return 'name the release to go back to'
-  return RELEASES.some(each => each.version === version)
-    ? `only a backup from that time leads back to ${version}`
-    : `${version} is no earlier release`
+function requirePreviousRelease(wanted: string | undefined): void {
+  const { version } = PREVIOUS_RELEASE
+  if (wanted === version) return
+  const message =
+    wanted === undefined
+      ? `name the release to roll back to: --to ${version}`
+      : `--to takes only ${version}, not ${wanted}. To return to an older release, install it and restore a backup that it made`
+  throw new CommandError(message, exitCodes.usage)
 }
 
 /** A broken configuration must not keep anybody from going back. */
 function checkConfig(
-  { version }: Release,
   { config }: DirectoryOptions,
   { environment, stderr }: ProcessIo,
 ): ConfigReport {
   const file = config ?? environment.IPAM_CONFIG ?? null
   try {
-    const refusedOptions = optionsRefusedBy(version, { file, environment, flags: {} })
+    const refusedOptions = optionsRefusedByPreviousRelease({ file, environment, flags: {} })
     return { configFile: file, refusedOptions }
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error
     stderr(`warning: ${error.message}. The options were not checked\n`)
     return { configFile: null, refusedOptions: [] }
   }
-}
-
-/** Call it before dropping root's privileges, as the owner of the data directory may be unable to read these files. */
-function readSecrets({ config }: DirectoryOptions, { environment }: ProcessIo): DowngradeSecrets {
-  const readErrors: string[] = []
-  const attempt = <T>(read: () => T): T | null => {
-    try {
-      return read()
-    } catch (error) {
-      readErrors.push((error as Error).message)
-      return null
-    }
-  }
-  const file = config ?? environment.IPAM_CONFIG ?? null
-  const files = attempt(() => secretFilesOf(loadGivenOptions({ file, environment, flags: {} })))
-  const main = files && attempt(() => readSecret(files.main, true))
-  const second = files && attempt(() => readSecondSecret(files))
-  return { files, main, second, readErrors }
 }
 
 function describe(report: Downgrade & ConfigReport): string {
@@ -142,7 +112,6 @@ function describe(report: Downgrade & ConfigReport): string {
     `state:   ${schema}; applied up to entry ${report.appliedIndex}`,
     `log:     kept; entries not yet applied: ${unappliedCount}`,
     ...describeOptions(report).map(line => `options: ${line}`),
-    ...report.secretWarnings.map(line => `secrets: ${line}`),
   ].join('\n')
 }
 
@@ -156,12 +125,7 @@ function describeOptions({ to, configFile, refusedOptions }: Downgrade & ConfigR
 }
 
 /** The options come second: this program, started without its hold, could close the way back. */
-function nextSteps({
-  nodeId,
-  to,
-  refusedOptions,
-  secretWarnings,
-}: Downgrade & ConfigReport): string {
+function nextSteps({ nodeId, to, refusedOptions }: Downgrade & ConfigReport): string {
   const keys = refusedOptions.map(({ key }) => key).join(', ')
   const steps = [
     `Install ${to} before the node starts again: this program would undo the downgrade.`,
@@ -169,6 +133,5 @@ function nextSteps({
     'Start the node. It builds its search index anew.',
   ]
   const lines = steps.map((step, at) => `${at + 1}. ${step}`)
-  const caution = secretWarnings.length === 0 ? '' : ' First read the warnings about secrets above.'
-  return [`Node ${nodeId} is ready for ${to}.${caution}`, ...lines].join('\n')
+  return [`Node ${nodeId} is ready for ${to}.`, ...lines].join('\n')
 }

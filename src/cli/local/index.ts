@@ -32,7 +32,7 @@ export const localCommands: readonly CommandEntry[] = [
   },
   {
     name: 'downgrade',
-    description: 'roll a stopped node back to an earlier release, during an upgrade hold',
+    description: 'roll a stopped node back to the previous release, during an upgrade hold',
     load: async io => (await import('./downgrade.js')).downgradeCommand(io),
   },
   {

@@ -1,7 +1,13 @@
 // The command versions. A node can apply a command only if its release supports that version.
 
 /** Incremented whenever an older release would not apply some command the same way as this one. */
-export const COMMAND_VERSION = 20
+export const COMMAND_VERSION = 21
+
+/**
+ * The previous release's command version. A node serves no request and runs no job until its cluster has reached it, so
+ * only the ledger, which replays old Raft logs, needs to check for lower versions.
+ */
+export const COMMAND_VERSION_MIN = 20
 
 /** The version that introduced requests with a principal (an authenticated caller). */
 export const PRINCIPAL_VERSION = 4

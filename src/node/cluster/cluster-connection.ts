@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { type Config, formatHostPort } from '../../config/index.js'
 import type { ConnectedNode } from '../../effects/index.js'
-import { type ClusterIdentity, COMMAND_VERSION } from '../../ledger/index.js'
+import { type ClusterIdentity, COMMAND_VERSION, COMMAND_VERSION_MIN } from '../../ledger/index.js'
 import { softwareVersion } from '../../lib/index.js'
 import {
   type Clock,
@@ -91,7 +91,7 @@ export function createClusterConnection(
     members: () => cluster?.members ?? null,
     isRemoved: nodeId => cluster?.removed?.includes(nodeId) === true,
     clusterUuid: () => cluster?.clusterUuid ?? clusterUuidOf(directory.identity),
-    commandVersion: () => cluster?.commandVersion ?? 1,
+    commandVersion: () => Math.max(cluster?.commandVersion ?? 1, COMMAND_VERSION_MIN),
   })
   const peers = (): PeerAddress[] =>
     peersToDial({ self, bootstrap, cluster, configured: config.nodes, formerAddresses })

@@ -1,12 +1,13 @@
 // Keeps a leader from sending its state to a member whose older program cannot open it.
 import type { Clock, Log } from '../../raft/index.js'
-import { opensOurState, type ProgramVersion } from './versions.js'
+import type { ProgramVersion } from './versions.js'
 
 /** Raft asks again with each heartbeat for as long as a member needs a snapshot. */
 const WAITING_MS = 15_000
 
 export type SnapshotGateDependencies = {
   readonly peerVersions: () => ReadonlyMap<number, ProgramVersion>
+  readonly opensOurState: (version: ProgramVersion) => boolean
   readonly clock: Pick<Clock, 'monotonicMs'>
   readonly log: Pick<Log, 'warn'>
 }
@@ -21,7 +22,7 @@ export class SnapshotGate {
 
   /** Called when that member needs a snapshot. */
   canOpen(nodeId: number): boolean {
-    const { peerVersions, clock, log } = this.#dependencies
+    const { peerVersions, opensOurState, clock, log } = this.#dependencies
     const version = peerVersions().get(nodeId)
     if (version === undefined || opensOurState(version)) return true
     if (!this.waitingIds().includes(nodeId))
@@ -35,7 +36,7 @@ export class SnapshotGate {
 
   /** The members that need a snapshot, and get none. */
   waitingIds(): number[] {
-    const { peerVersions, clock } = this.#dependencies
+    const { peerVersions, opensOurState, clock } = this.#dependencies
     return [...this.#refusedAtMs].flatMap(([nodeId, atMs]) => {
       const version = peerVersions().get(nodeId)
       const isStillOld = version !== undefined && !opensOurState(version)

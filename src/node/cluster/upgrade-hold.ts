@@ -1,5 +1,6 @@
 // Notes since when this node's `upgrade.hold` has kept something back. The state cannot hold that: the earlier release
 // must be able to read it. Also logs when a hold is dropped, and when the upgrade becomes final.
+import { COMMAND_VERSION } from '../../ledger/index.js'
 import { readIdentity, systemClock } from '../../raft/index.js'
 import { readOfflineState } from '../../store/index.js'
 import type { NodeResources } from '../node-resources.js'
@@ -36,7 +37,7 @@ export function logFinalUpgrade({ state: { store }, log }: NodeResources): () =>
   let previousVersion = versionInUse()
   return store.onApplied(() => {
     const commandVersion = versionInUse()
-    if (commandVersion > previousVersion && canBeHeld(previousVersion))
+    if (commandVersion === COMMAND_VERSION && canBeHeld(previousVersion))
       log.info(
         { previousVersion, commandVersion },
         'the upgrade is final; returning to the previous release now requires a backup',

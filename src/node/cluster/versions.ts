@@ -1,13 +1,13 @@
 // Determines which command version all members of a mixed-version cluster are known to support.
-import { COMMAND_VERSION } from '../../ledger/index.js'
-import { RELEASES } from '../../lib/index.js'
+import { COMMAND_VERSION, COMMAND_VERSION_MIN } from '../../ledger/index.js'
+import { PREVIOUS_RELEASE } from '../../lib/index.js'
 import type { Membership, NodeIdentity } from '../../raft/index.js'
 import { SCHEMA_VERSION } from '../../store/index.js'
 
 /** The software version a node last reported. */
 export type ProgramVersion = Pick<NodeIdentity, 'program' | 'commandVersion' | 'holdsUpgrade'>
 
-/** Assumed for members that report no version or have never connected. */
+/** The version of a cluster that is only being created. */
 const FIRST_VERSION = 1
 
 export type VersionView = {
@@ -21,14 +21,18 @@ export type VersionView = {
   readonly clusterVersion: number
 }
 
-/** The highest command version that may enter the log now. Once a version is in use, older releases cannot rejoin. */
+/**
+ * The highest command version that may enter the log now. Once a version is in use, older releases cannot rejoin.
+ * Neither a hold nor an absent member keeps it below the minimum, because no node below the minimum may connect anyway.
+ */
 export function versionLimit(view: VersionView): number {
   const { nodeId: self, peerVersions, clusterVersion } = view
-  if (upgradeHolders(view).length > 0) return clusterVersion
+  const lowest = Math.max(clusterVersion, COMMAND_VERSION_MIN)
+  if (upgradeHolders(view).length > 0) return lowest
   const versions = memberIdsOf(view)
     .filter(id => id !== self)
-    .map(id => peerVersions.get(id)?.commandVersion ?? FIRST_VERSION)
-  return Math.max(clusterVersion, Math.min(COMMAND_VERSION, ...versions))
+    .map(id => peerVersions.get(id)?.commandVersion ?? lowest)
+  return Math.max(lowest, Math.min(COMMAND_VERSION, ...versions))
 }
 
 /** Whether a hold would keep anything back. A cluster at the first version is new, and has no release to go back to. */
@@ -60,13 +64,9 @@ export function peersOfSameRelease(
   return [...versions].filter(([id, version]) => id !== nodeId && isSame(version)).map(([id]) => id)
 }
 
-/** Whether that program opens this one's state. A program between two releases counts as the earlier one. */
-export function opensOurState({ program, commandVersion }: ProgramVersion): boolean {
-  const candidates = RELEASES.filter(release => release.commandVersion === commandVersion)
-  const exact = candidates.find(({ version }) => version === program)
-  if (exact === undefined && commandVersion >= COMMAND_VERSION) return true
-  const release = exact ?? RELEASES.findLast(each => each.commandVersion <= commandVersion)
-  return release?.schema === SCHEMA_VERSION
+/** Whether that program opens this one's state. A peer with a lower command version runs the previous release. */
+export function opensOurState({ commandVersion }: ProgramVersion): boolean {
+  return commandVersion >= COMMAND_VERSION || PREVIOUS_RELEASE.schema === SCHEMA_VERSION
 }
 
 /** @throws if the cluster uses a newer command version than this program supports */

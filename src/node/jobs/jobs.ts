@@ -46,7 +46,6 @@ import { webhookTransportFactory } from './webhook-transport-factory.js'
  */
 export function startJobs(opened: NodeResources, member: RunningMember): Promise<void> {
   const { closing } = opened
-  closing.add('cluster identity', bindDirectory(opened))
   const clockJob = startClockJob(opened, member)
   closing.add('clock job', () => clockJob.close())
   const jobs = startLeaderJobs(opened, member, clockJob)
@@ -69,8 +68,13 @@ export function startJobs(opened: NodeResources, member: RunningMember): Promise
   closing.add('review of access', startAccessJob(opened, member))
   closing.add('sweep of sightings', startSightingJob(opened, member))
   closing.add('membership jobs', startMemberJobs(opened, member))
-  closing.add('removal watcher', watchRemoval(opened, member))
   return clockJob.firstCheck
+}
+
+/** Follows which cluster this node belongs to. It submits no command, so it can start before the jobs. */
+export function followMembership(opened: NodeResources, member: RunningMember): void {
+  opened.closing.add('cluster identity', bindDirectory(opened))
+  opened.closing.add('removal watcher', watchRemoval(opened, member))
 }
 
 /** Once the state has the cluster's UUID, records it in the data directory and tells the connected peers. */

@@ -1,8 +1,7 @@
-// Makes a stopped node's directory one that an earlier release can start on. This program can start on it at every point.
+// Makes a stopped node's directory one that the previous release can start on. This program can start on it at every point.
 
 import { join, resolve } from 'node:path'
-import { COMMAND_VERSION } from '../../ledger/index.js'
-import { oldestWayBack, type Release } from '../../lib/index.js'
+import { PREVIOUS_RELEASE } from '../../lib/index.js'
 import {
   type DirectoryIdentity,
   DirectoryLock,
@@ -23,7 +22,6 @@ import {
   removeDerivedFiles,
 } from '../../store/index.js'
 import { removeLeftovers } from '../temporary-files.js'
-import { checkDowngradeSecrets, type DowngradeSecrets } from './downgrade-secrets.js'
 
 export type Downgrade = {
   readonly nodeId: number
@@ -35,8 +33,6 @@ export type Downgrade = {
   readonly appliedIndex: number
   /** Entries that only the log has. The earlier release will apply them. */
   readonly unappliedCount: number
-  /** Problems with the secrets that do not prevent the rollback. */
-  readonly secretWarnings: readonly string[]
 }
 
 /** Running the command again does not help. Nothing was changed. */
@@ -49,8 +45,7 @@ const RESTORE = 'Only a backup from before the upgrade leads back'
 /** @throws DowngradeRefusal, DirectoryInUseError, or a readable error after which it can be run again */
 export async function downgradeDirectory(
   path: string,
-  release: Release,
-  { isDryRun, secrets }: { readonly isDryRun: boolean; readonly secrets: DowngradeSecrets },
+  { isDryRun }: { readonly isDryRun: boolean },
 ): Promise<Downgrade> {
   const directory = resolve(path)
   // Before the lock, which would leave its folder in a directory that is no node's.
@@ -60,7 +55,7 @@ export async function downgradeDirectory(
     const identity = await requireIdentity(directory)
     const state = readOfflineState(directory)
     if (state === null) throw new DowngradeRefusal(`${directory} holds no state.`)
-    const downgrade = await examine(directory, { identity, state, secrets }, release)
+    const downgrade = await examine(directory, { identity, state })
     const { databasePath } = state
     const mustConvert = downgrade.schemaAfter < downgrade.schemaBefore
     if (!isDryRun) {
@@ -70,7 +65,11 @@ export async function downgradeDirectory(
     if (mustConvert) await assertRoomToConvert(databasePath)
     if (isDryRun) return downgrade
     if (mustConvert) {
-      const converted = await convertState({ directory, databasePath, schema: release.schema })
+      const converted = await convertState({
+        directory,
+        databasePath,
+        schema: downgrade.schemaAfter,
+      })
       removeDerivedFiles(directory, converted)
     }
     // An earlier release would keep the time, and the next hold would seem to have lasted since then.
@@ -95,26 +94,23 @@ async function requireIdentity(directory: string): Promise<DirectoryIdentity> {
 type StoppedNode = {
   readonly identity: DirectoryIdentity
   readonly state: OfflineState
-  readonly secrets: DowngradeSecrets
 }
 
-/** @throws DowngradeRefusal if the release could not read all of it */
-async function examine(directory: string, node: StoppedNode, release: Release): Promise<Downgrade> {
+/** @throws DowngradeRefusal if the previous release could not read all of it */
+async function examine(directory: string, node: StoppedNode): Promise<Downgrade> {
+  const release = PREVIOUS_RELEASE
   const { databasePath, cluster, applied } = node.state
   const commandVersion = cluster?.commandVersion ?? 1
-  if (commandVersion > release.commandVersion)
-    throw tooNew('The cluster uses', commandVersion, release)
+  if (commandVersion > release.commandVersion) throw tooNew('The cluster uses', commandVersion)
   const entries = await readEntries(directory, node)
   // Applied ones count too: this node may have to send them to another.
   const newest = entries.reduce((highest, entry) => Math.max(highest, versionOf(entry)), 1)
-  if (newest > release.commandVersion) throw tooNew('The log has an entry of', newest, release)
+  if (newest > release.commandVersion) throw tooNew('The log has an entry of', newest)
   const { schema, losses } = inspectSchema({ directory, databasePath, schema: release.schema })
   if (losses.length > 0)
     throw new DowngradeRefusal(
       `The state holds what ${release.version} cannot read: ${losses.join(', ')}. ${RESTORE}.`,
     )
-  const verdict = await checkDowngradeSecrets({ directory, databasePath }, node.secrets, release)
-  if (verdict.refusal !== null) throw new DowngradeRefusal(verdict.refusal)
   return {
     nodeId: node.identity.nodeId,
     to: release.version,
@@ -123,7 +119,6 @@ async function examine(directory: string, node: StoppedNode, release: Release): 
     schemaAfter: Math.min(schema, release.schema),
     appliedIndex: applied.index,
     unappliedCount: entries.filter(({ index }) => index > applied.index).length,
-    secretWarnings: verdict.warnings,
   }
 }
 
@@ -142,14 +137,9 @@ function versionOf({ kind, data }: Entry): number {
   return kind === 'command' ? decodeRequest(data).version : 1
 }
 
-function tooNew(subject: string, commandVersion: number, release: Release): DowngradeRefusal {
-  // This program's own release is no way back.
-  const possible = commandVersion < COMMAND_VERSION ? oldestWayBack(commandVersion) : null
-  const remedy =
-    possible === null
-      ? `The upgrade was not held, or the hold was lifted. ${RESTORE}`
-      : `This node can go back to ${possible.version}`
+function tooNew(subject: string, commandVersion: number): DowngradeRefusal {
+  const release = PREVIOUS_RELEASE
   return new DowngradeRefusal(
-    `${subject} command version ${commandVersion}, and ${release.version} reads only up to ${release.commandVersion}. ${remedy}.`,
+    `${subject} command version ${commandVersion}, and ${release.version} reads only up to ${release.commandVersion}. The upgrade was not held, or the hold was lifted. ${RESTORE}.`,
   )
 }

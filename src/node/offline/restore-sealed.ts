@@ -108,10 +108,7 @@ function requireEachOpensSome(old: readonly OldSecret[], needy: readonly SealedV
   )
 }
 
-export function unopenedBy(
-  secrets: readonly string[],
-  values: readonly SealedValue[],
-): SealedValue[] {
+function unopenedBy(secrets: readonly string[], values: readonly SealedValue[]): SealedValue[] {
   const sealer = new Sealer(secrets[0] ?? null, systemRandom, secrets.slice(1))
   return values.filter(({ kind, text }) => sealer.open(text, purposes[kind]) === null)
 }

@@ -18,7 +18,7 @@ export type AddressBook = {
   readonly isRemoved: (nodeId: NodeId) => boolean
   /** null until the cluster's first entry was applied here. */
   readonly clusterUuid: () => string | null
-  /** The command version in use. A node that does not support it can no longer be a member. */
+  /** The command version that a peer must support: the one in use, or the minimum if that is higher. */
   readonly commandVersion: () => number
 }
 
@@ -36,7 +36,7 @@ export function createPeerPolicy(
   }
 }
 
-/** @param initialMembers the recorded initial members; if null, any node that was not removed is accepted */
+/** @param initialMembers the recorded initial members; if null, any node that was not removed and is new enough is accepted */
 export function checkPeerMembership(
   initialMembers: readonly BootstrapMember[] | null,
   addressBook: Pick<AddressBook, 'members' | 'isRemoved' | 'commandVersion'>,
@@ -48,13 +48,13 @@ export function checkPeerMembership(
       'removed',
       `node ${nodeId} was removed from the cluster; an id is never used again, so add it under a new one`,
     )
-  if (initialMembers === null) return null
   const requiredVersion = addressBook.commandVersion()
   if (peer.commandVersion < requiredVersion)
     return peerRefusal(
       'program-too-old',
-      `the program of node ${nodeId} applies commands up to version ${peer.commandVersion}, and the cluster is at version ${requiredVersion}; start node ${nodeId} with a newer program`,
+      `the program of node ${nodeId} applies commands up to version ${peer.commandVersion}, and the cluster needs version ${requiredVersion}; start node ${nodeId} with a newer program`,
     )
+  if (initialMembers === null) return null
   const members = addressBook.members() ?? initialMembers
   const known = members.find(member => member.nodeId === nodeId)
   if (known !== undefined) {

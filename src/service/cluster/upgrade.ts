@@ -1,6 +1,6 @@
 // What the status says of an upgrade that is under way or on hold.
 import { COMMAND_VERSION } from '../../ledger/index.js'
-import { mayHaveLastHold, nodeList, oldestWayBack, roughDuration } from '../../lib/index.js'
+import { mayHaveLastHold, nodeList, PREVIOUS_RELEASE, roughDuration } from '../../lib/index.js'
 import type { Access } from '../access.js'
 import type { Attention } from './attention.js'
 import type { Examination } from './health.js'
@@ -11,8 +11,8 @@ export type Upgrade = {
   readonly heldBy: readonly number[]
   /** null if none of them has said. */
   readonly heldSinceMs: number | null
-  /** The oldest release to which the nodes can go back; null if there is none. */
-  readonly backTo: string | null
+  /** The release to which the nodes can go back. */
+  readonly backTo: string
 }
 
 const HOLD_MS_MAX = 7 * 24 * 3_600_000
@@ -25,7 +25,7 @@ export function upgradeOf({ cluster, reports, upgradeHolders = [] }: Examination
   return {
     heldBy: upgradeHolders,
     heldSinceMs: times.length === 0 ? null : Math.min(...times),
-    backTo: oldestWayBack(commandVersion)?.version ?? null,
+    backTo: PREVIOUS_RELEASE.version,
   }
 }
 

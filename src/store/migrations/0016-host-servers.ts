@@ -1,5 +1,4 @@
 // Schema 16: the routers and servers that the DHCP settings of live addresses name, which no new client may lease.
-import type { Reverse } from './reverse.js'
 
 export const hostServers0016 = `
 CREATE TABLE host_servers (
@@ -9,10 +8,3 @@ CREATE TABLE host_servers (
   PRIMARY KEY (ip, network_id, id)
 ) STRICT, WITHOUT ROWID;
 `
-
-export const hostServers0016Reverse: Reverse = {
-  sql: 'DROP TABLE host_servers;',
-  losses: {
-    'DHCP settings of addresses': 'host_servers',
-  },
-}

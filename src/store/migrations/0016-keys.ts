@@ -2,7 +2,6 @@
 // found through `key_blocks`: see src/store/keys.
 import { fingerprintOf, KeyBlock } from '../keys/key-entries.js'
 import type { Database } from '../open.js'
-import type { Reverse } from './reverse.js'
 
 export const keys0016 = `
 CREATE TABLE key_blocks (
@@ -26,22 +25,6 @@ INSERT INTO idempotency_in_order SELECT * FROM idempotency ORDER BY time_ms, sco
 DROP TABLE idempotency;
 ALTER TABLE idempotency_in_order RENAME TO idempotency;
 `
-
-export const keys0016Reverse: Reverse = {
-  sql: `
-DROP TABLE key_blocks;
-ALTER TABLE idempotency RENAME TO idempotency_in_order;
-CREATE TABLE idempotency (
-  scope_hash TEXT PRIMARY KEY,
-  request_hash TEXT NOT NULL,
-  time_ms INTEGER NOT NULL,
-  outcome BLOB NOT NULL
-) STRICT, WITHOUT ROWID;
-INSERT INTO idempotency SELECT * FROM idempotency_in_order ORDER BY scope_hash;
-DROP TABLE idempotency_in_order;
-CREATE INDEX idempotency_by_time ON idempotency (time_ms);
-`,
-}
 
 export function defineKeyBlock(db: Database): void {
   const add = (block: KeyBlock, key: string, timeMs: number) =>

@@ -1,5 +1,4 @@
 // Schema 16: finds live allocations by their further MACs. An index of `claims` cannot, as a row may have several.
-import type { Reverse } from './reverse.js'
 
 export const otherMacs0016 = `
 CREATE TABLE other_macs (
@@ -9,10 +8,3 @@ CREATE TABLE other_macs (
   PRIMARY KEY (other_mac, network_id, id)
 ) STRICT, WITHOUT ROWID;
 `
-
-export const otherMacs0016Reverse: Reverse = {
-  sql: 'DROP TABLE other_macs;',
-  losses: {
-    'further MACs of addresses': 'other_macs',
-  },
-}

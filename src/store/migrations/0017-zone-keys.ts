@@ -1,5 +1,4 @@
 // Schema 17: the keys with which programs update a zone.
-import type { Reverse } from './reverse.js'
 
 export const zoneKeys0017 = `
 ALTER TABLE state ADD COLUMN last_zone_key_id INTEGER NOT NULL DEFAULT 0;
@@ -9,12 +8,3 @@ CREATE TABLE zone_keys (
   created_ms INTEGER NOT NULL, revision INTEGER NOT NULL
 ) STRICT;
 `
-
-export const zoneKeys0017Reverse: Reverse = {
-  sql: `
-DROP TABLE zone_keys;
-ALTER TABLE state DROP COLUMN last_zone_key_id;
-`,
-  losses: { 'keys for DNS updates': 'zone_keys' },
-  copies: 1,
-}

@@ -1,14 +1,7 @@
 // Schema 18: the renames and deletions of sites, by which a restored object finds its site's current name.
-import type { Reverse } from './reverse.js'
 
 export const siteChanges0018 = `
 CREATE TABLE site_changes (
   id INTEGER PRIMARY KEY, time_ms INTEGER NOT NULL, names TEXT NOT NULL, new_name TEXT, undone_by INTEGER
 ) STRICT;
 `
-
-export const siteChanges0018Reverse: Reverse = {
-  sql: 'DROP TABLE site_changes;',
-  losses: { 'former names of sites': 'site_changes WHERE undone_by IS NULL' },
-  copies: 1,
-}

@@ -1,5 +1,4 @@
 // Schema 18: import sources, the entries that they own, and the reservations that a cloud keeps for itself.
-import type { Reverse } from './reverse.js'
 
 const ENTRY_TABLES = ['networks', 'claims', 'past_allocations', 'reservations', 'past_reservations']
 const RESERVATION_TABLES = ['reservations', 'past_reservations']
@@ -37,20 +36,3 @@ CREATE INDEX networks_by_source ON networks (source_id, id, missing_since_ms) WH
 CREATE INDEX claims_by_source ON claims (source_id, id, missing_since_ms) WHERE source_id IS NOT NULL AND status = 0;
 CREATE INDEX reservations_by_source ON reservations (source_id, id, missing_since_ms) WHERE source_id IS NOT NULL;
 `
-
-export const sources0018Reverse: Reverse = {
-  sql: `
-DROP INDEX reservations_by_source;
-DROP INDEX claims_by_source;
-DROP INDEX networks_by_source;
-DROP INDEX imports_by_source;
-DROP TABLE sources;
-${COLUMNS.map(([table, column]) => `ALTER TABLE ${table} DROP COLUMN ${column};`).join('\n')}
-`,
-  copies: 2,
-  losses: {
-    'import sources': 'sources',
-    'imports of sources': 'imports WHERE source_name IS NOT NULL',
-    "reservations of a cloud's own addresses": 'reservations WHERE is_cloud IS NOT NULL',
-  },
-}

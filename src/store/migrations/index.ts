@@ -29,16 +29,16 @@ import { conflicts0015 } from './0015-conflicts.js'
 import { names0015 } from './0015-names.js'
 import { promises0015 } from './0015-promises.js'
 import { serials0015 } from './0015-serials.js'
-import { hostServers0016, hostServers0016Reverse } from './0016-host-servers.js'
-import { defineKeyBlock, keys0016, keys0016Reverse } from './0016-keys.js'
-import { leases0016, leases0016Reverse } from './0016-leases.js'
-import { otherMacs0016, otherMacs0016Reverse } from './0016-other-macs.js'
-import { recordData0016, recordData0016Reverse } from './0016-record-data.js'
-import { troubles0016, troubles0016Reverse } from './0016-troubles.js'
-import { zoneKeys0017, zoneKeys0017Reverse } from './0017-zone-keys.js'
-import { siteChanges0018, siteChanges0018Reverse } from './0018-site-changes.js'
-import { sources0018, sources0018Reverse } from './0018-sources.js'
-import { webhooks0018, webhooks0018Reverse } from './0018-webhooks.js'
+import { hostServers0016 } from './0016-host-servers.js'
+import { defineKeyBlock, keys0016 } from './0016-keys.js'
+import { leases0016 } from './0016-leases.js'
+import { otherMacs0016 } from './0016-other-macs.js'
+import { recordData0016 } from './0016-record-data.js'
+import { troubles0016 } from './0016-troubles.js'
+import { zoneKeys0017 } from './0017-zone-keys.js'
+import { siteChanges0018 } from './0018-site-changes.js'
+import { sources0018 } from './0018-sources.js'
+import { webhooks0018 } from './0018-webhooks.js'
 import type { Reverse } from './reverse.js'
 
 /** Step n migrates from schema n to n + 1. A released step must never change. */
@@ -65,19 +65,11 @@ const steps: readonly string[] = [
 
 export const SCHEMA_VERSION = steps.length
 
-/** What leads from a schema back to the one before, in the order in which it runs. Every new schema needs its entry. */
-const reverses: Readonly<Record<number, readonly Reverse[]>> = {
-  16: [
-    hostServers0016Reverse,
-    otherMacs0016Reverse,
-    leases0016Reverse,
-    keys0016Reverse,
-    recordData0016Reverse,
-    troubles0016Reverse,
-  ],
-  17: [zoneKeys0017Reverse],
-  18: [sources0018Reverse, webhooks0018Reverse, siteChanges0018Reverse],
-}
+/**
+ * The reverse migrations of each schema that is newer than the previous release's, in the order in which they run.
+ * Every new schema needs an entry.
+ */
+const reverses: Readonly<Record<number, readonly Reverse[]>> = {}
 
 /**
  * @param schema the target version; only tests pass an older one

@@ -145,6 +145,7 @@ function readBack(path: string, mark: SnapshotMark): void {
 
 export type OfflineState = {
   readonly databasePath: string
+  readonly schema: number
   readonly applied: { readonly index: number; readonly term: number; readonly timeMs: number }
   readonly membership: Membership | null
   readonly cluster: ClusterIdentity | null
@@ -163,11 +164,11 @@ export function readStateFile(databasePath: string): OfflineState {
   const db = openDatabase(databasePath, { mode: 'read', cacheBytes: CACHE_BYTES })
   try {
     // Throws if a newer release wrote the file.
-    schemaOf(db)
+    const schema = schemaOf(db)
     const state = readState(db)
     const { appliedIndex, appliedTerm, appliedTimeMs, membership, cluster } = state
     const applied = { index: appliedIndex, term: appliedTerm, timeMs: appliedTimeMs }
-    return { databasePath, applied, membership, cluster, timeMs: clusterTimeMsOf(state) }
+    return { databasePath, schema, applied, membership, cluster, timeMs: clusterTimeMsOf(state) }
   } finally {
     db.close()
   }

@@ -1,7 +1,6 @@
 // Reads and replaces the sealed values of a state file that is not in use, for a restore under another secret. They
 // are in no history and no stored outcome, so nothing else has to change with them.
 import { isSealed } from '../../ledger/index.js'
-import { type Database, openDatabase } from '../open.js'
 import { openStateAt } from '../open-state.js'
 
 const CACHE_BYTES = 1 << 20
@@ -27,21 +26,10 @@ export type SealedValue = {
 
 /** Leaves out what an early release stored as plaintext: the node seals that by itself. */
 export function readSealedValues(databasePath: string): readonly SealedValue[] {
-  return readAndClose(openStateAt(databasePath, CACHE_BYTES))
-}
-
-/** Like `readSealedValues`, but does not migrate or otherwise change the file. */
-export function inspectSealedValues(databasePath: string): readonly SealedValue[] {
-  return readAndClose(openDatabase(databasePath, { mode: 'read', cacheBytes: CACHE_BYTES }))
-}
-
-function readAndClose(db: Database): readonly SealedValue[] {
+  const db = openStateAt(databasePath, CACHE_BYTES)
   try {
-    const findColumn = db.prepare('SELECT 1 FROM pragma_table_info(?) WHERE name = ?')
     return (Object.keys(places) as SealedKind[]).flatMap(kind => {
       const { table, column } = places[kind]
-      // An older schema lacks some of the places.
-      if (findColumn.get(table, column) === undefined) return []
       const query = `SELECT id, ${column} AS text FROM ${table} WHERE ${column} IS NOT NULL`
       const rows = db.prepare<[], Omit<SealedValue, 'kind'>>(query).all()
       return rows.filter(({ text }) => isSealed(text)).map(row => ({ kind, ...row }))

@@ -21,7 +21,7 @@ const file = join(folder, 'cluster.yaml')
 for (const command of [
   ['check'],
   ['cluster', 'recover', '--dry-run'],
-  ['downgrade', '--to', '1.3.0'],
+  ['downgrade', '--to', '1.6.0'],
   ['vacuum'],
   ['set-aside'],
 ])

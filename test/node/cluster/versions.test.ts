@@ -1,6 +1,6 @@
 // Which command version may enter the log while members run different software versions.
 
-import { COMMAND_VERSION } from '../../../src/ledger/index.js'
+import { COMMAND_VERSION, COMMAND_VERSION_MIN } from '../../../src/ledger/index.js'
 import {
   assertKnownVersion,
   type ProgramVersion,
@@ -29,7 +29,7 @@ const addressBook = [1, 2, 3].map(nodeId => ({ nodeId }))
 const view = { nodeId: 1, membership, addressBook, clusterVersion: 1 }
 
 t.test(
-  'the limit is set by the oldest member; one of unknown version counts as version 1',
+  'the limit is set by the oldest member; one of unknown version counts as the minimum',
   async t => {
     const newest = COMMAND_VERSION
     const all = { 1: newest, 2: newest, 3: newest }
@@ -39,20 +39,29 @@ t.test(
       newest,
       'a newer member does not raise the limit',
     )
-    t.equal(versionLimit({ ...view, peerVersions: peerVersionsOf({ ...all, 3: 1 }) }), 1)
+    t.equal(
+      versionLimit({ ...view, peerVersions: peerVersionsOf({ ...all, 3: COMMAND_VERSION_MIN }) }),
+      COMMAND_VERSION_MIN,
+    )
     t.equal(
       versionLimit({ ...view, peerVersions: peerVersionsOf({ 1: newest, 2: newest }) }),
-      1,
+      COMMAND_VERSION_MIN,
       'node 3 has never connected, so its version is unknown',
     )
     const joining = { ...view, addressBook: [...addressBook, { nodeId: 4 }] }
     t.equal(
       versionLimit({ ...joining, peerVersions: peerVersionsOf(all) }),
-      1,
+      COMMAND_VERSION_MIN,
       'a node that is being added',
     )
     const learner = { ...view, membership: { ...membership, learners: [4] } }
-    t.equal(versionLimit({ ...learner, peerVersions: peerVersionsOf({ ...all, 4: 1 }) }), 1)
+    t.equal(
+      versionLimit({
+        ...learner,
+        peerVersions: peerVersionsOf({ ...all, 4: COMMAND_VERSION_MIN }),
+      }),
+      COMMAND_VERSION_MIN,
+    )
     t.equal(
       versionLimit({ ...view, peerVersions: peerVersionsOf({ ...all, 9: 1 }) }),
       newest,
@@ -63,8 +72,8 @@ t.test(
 
 t.test('the limit never drops below the version that the cluster has already reached', async t => {
   t.equal(
-    versionLimit({ ...view, clusterVersion: 2, peerVersions: peerVersionsOf({ 1: 2, 2: 2 }) }),
-    2,
+    versionLimit({ ...view, clusterVersion: COMMAND_VERSION, peerVersions: new Map() }),
+    COMMAND_VERSION,
   )
 })
 
@@ -84,6 +93,7 @@ t.test('a hold on any member keeps the version in use, except in a new cluster',
   t.equal(limitWith(1, older), older, 'on the leader')
   t.equal(limitWith(3, older), older, 'on another member')
   t.equal(limitWith(9, older), COMMAND_VERSION, 'not on a node that is no member')
+  t.equal(limitWith(1, 6), COMMAND_VERSION_MIN, 'never below the minimum')
   t.equal(limitWith(1, 1), COMMAND_VERSION, 'a new cluster')
 })
 

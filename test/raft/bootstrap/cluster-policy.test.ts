@@ -76,6 +76,13 @@ const ROWS: readonly Row[] = [
     code: 'program-too-old',
   },
   {
+    title: 'a peer below the minimum command version is refused before the cluster has formed',
+    begun: false,
+    peer: { ...emptyPeer(2), commandVersion: 19 },
+    version: 20,
+    code: 'program-too-old',
+  },
+  {
     title: "a peer with the state's command version is accepted",
     book: BOOK,
     peer: { ...bootstrappedPeer(2), commandVersion: 2 },

@@ -3,7 +3,8 @@ import { createHash } from 'node:crypto'
 import { readdirSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
-import { oldestWayBack, RELEASES, type Release } from '../../../src/lib/index.js'
+import { COMMAND_VERSION } from '../../../src/ledger/index.js'
+import { PREVIOUS_RELEASE } from '../../../src/lib/index.js'
 import type { SnapshotSource } from '../../../src/raft/index.js'
 import { currentDatabasePath } from '../../../src/store/directory-layout.js'
 import {
@@ -14,7 +15,7 @@ import {
 } from '../../../src/store/index.js'
 import { withDatabase } from '../../../src/store/open.js'
 import { readFileSpace } from '../../../src/store/vacuum/rewrite-file.js'
-import { OLDEST_WAY_BACK, schemaTextAt, schemaTextOf } from '../../support/held-directory.js'
+import { schemaTextAt, schemaTextOf } from '../../support/held-directory.js'
 import { t } from '../../support/tap.js'
 import { until } from '../../system/until.js'
 import {
@@ -26,10 +27,8 @@ import {
   temporaryDirectory,
 } from '../support.js'
 
-const RELEASE_1_3 = oldestWayBack(17) as Release
-
 /** @param freeCopies the free disk space, as a multiple of the state's size */
-async function heldStore(t: Test, { commandVersion: version }: Release, freeCopies = 10) {
+async function heldStore(t: Test, version: number, freeCopies = 10) {
   const directory = temporaryDirectory(t)
   const freeBytes = async (): Promise<number> =>
     freeCopies * (statSync(path).size + statSync(`${path}-wal`).size)
@@ -55,39 +54,29 @@ async function save(t: Test, source: SnapshotSource): Promise<string> {
   return path
 }
 
-for (const release of RELEASES.filter(each => each.isWayBack && each.schema < SCHEMA_VERSION)) {
-  t.test(`a copy for ${release.version} has its schema and all data`, async t => {
-    const { store, copies } = await heldStore(t, release)
-    const [converted, plain] = await Promise.all([
-      store.takeConverted(release).then(source => save(t, source)),
-      store.take(0).then(source => save(t, source)),
-    ])
-    t.strictSame(withDatabase(converted, 'read', schemaTextOf), schemaTextAt(release.schema))
-    t.strictSame(withDatabase(plain, 'read', schemaTextOf), schemaTextAt(SCHEMA_VERSION))
-    t.has(readFileSpace(converted), { freeBytes: 0, isIncremental: true })
-    migrateStateFile(converted)
-    t.has(checkStateFile(converted), { ok: true, stateHash: checkStateFile(plain).stateHash })
-    await until('only the cached snapshot is left', () => copies().length === 1)
-  })
-}
+t.test('a copy for the previous release has its schema and all data', async t => {
+  const release = PREVIOUS_RELEASE
+  const { store, copies } = await heldStore(t, release.commandVersion)
+  const [converted, plain] = await Promise.all([
+    store.takeConverted(release).then(source => save(t, source)),
+    store.take(0).then(source => save(t, source)),
+  ])
+  t.strictSame(withDatabase(converted, 'read', schemaTextOf), schemaTextAt(release.schema))
+  t.strictSame(withDatabase(plain, 'read', schemaTextOf), schemaTextAt(SCHEMA_VERSION))
+  t.has(readFileSpace(converted), { freeBytes: 0, isIncremental: true })
+  migrateStateFile(converted)
+  t.has(checkStateFile(converted), { ok: true, stateHash: checkStateFile(plain).stateHash })
+  await until('only the cached snapshot is left', () => copies().length === 1)
+})
 
-t.test(
-  'a conversion that rebuilds tables needs more disk space than one that drops columns',
-  async t => {
-    const { store, copies } = await heldStore(t, OLDEST_WAY_BACK, 2.5)
-    await t.rejects(store.takeConverted(OLDEST_WAY_BACK), NoRoomError)
-    t.same(copies(), [])
-    await save(t, await store.takeConverted(RELEASE_1_3))
-  },
-)
+t.test('a conversion is refused if the disk has no room for the copy', async t => {
+  const { store, copies } = await heldStore(t, PREVIOUS_RELEASE.commandVersion, 0.5)
+  await t.rejects(store.takeConverted(PREVIOUS_RELEASE), NoRoomError)
+  t.same(copies(), [])
+})
 
-t.test('a conversion that would lose data fails, and leaves no file', async t => {
-  const { store, path, copies } = await heldStore(t, RELEASE_1_3)
-  const change = (sql: string) => withDatabase(path, 'write', db => db.exec(sql))
-  await t.rejects(store.takeConverted(OLDEST_WAY_BACK), /can no longer be rolled back to 1.2.0/)
-  change('UPDATE state SET last_zone_key_id = 1')
-  await t.rejects(store.takeConverted(RELEASE_1_3), /differs from the original/)
-  change(`INSERT INTO zone_keys VALUES (1, 'key', 1, '[]', '[]', 0, NULL, 'secret', 0, 1)`)
-  await t.rejects(store.takeConverted(RELEASE_1_3), /keys for DNS updates \(1\)/)
+t.test('a conversion fails once the upgrade is final, and leaves no file', async t => {
+  const { store, copies } = await heldStore(t, COMMAND_VERSION)
+  await t.rejects(store.takeConverted(PREVIOUS_RELEASE), /can no longer be rolled back/)
   t.same(copies(), [])
 })

@@ -1,8 +1,10 @@
 // What a node is doing when its disk fails.
+
 import assert from 'node:assert/strict'
 import { cpSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { foundAtVersion, leftForNewer, OLDEST_WAY_BACK } from '../../support/held-directory.js'
+import { PREVIOUS_RELEASE } from '../../../src/lib/index.js'
+import { foundAtVersion, leftForNewer } from '../../support/held-directory.js'
 import { type Daemon, freePorts, makeCluster } from '../../support/processes.js'
 import { leaderAmong, statusOf } from '../cluster-of-three.js'
 import { call } from '../http.js'
@@ -51,7 +53,7 @@ export const templates = {
 
   /** Killed during a held upgrade, with idempotency keys, a search index and a write-ahead log. */
   async held(trial: Trial): Promise<void> {
-    await foundAtVersion(trial.data, OLDEST_WAY_BACK.commandVersion)
+    await foundAtVersion(trial.data, PREVIOUS_RELEASE.commandVersion)
     const daemon = await started(await trial.single({ ...HOLD, ...KEEP_LOG }))
     await trial.clients.writeBulk(daemon.url, 200)
     for (const cidr of ['10.1.0.0/24', '10.2.0.0/24']) {
@@ -155,11 +157,11 @@ export const scenarios = {
   /** After a failure, half of the trials start the node before they run the command again. */
   async downgrade(trial, template, signal) {
     trial.beginWith(await template('held'))
-    const args = ['downgrade', '--data-dir', trial.data, '--to', OLDEST_WAY_BACK.version, '--yes']
+    const args = ['downgrade', '--data-dir', trial.data, '--to', PREVIOUS_RELEASE.version, '--yes']
     await trial.runCommand(args, null, async () => {
       if (signal === 'SIGKILL') await trial.judgeSingle(HOLD)
     })
-    assert.deepEqual(await leftForNewer(trial.data, OLDEST_WAY_BACK), [])
+    assert.deepEqual(await leftForNewer(trial.data, PREVIOUS_RELEASE), [])
     await trial.judgeSingle(HOLD)
   },
 

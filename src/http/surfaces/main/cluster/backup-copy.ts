@@ -1,6 +1,6 @@
 // Copies the state for a backup. While a rollback is possible, the copy gets the schema of the older release.
 import { COMMAND_VERSION } from '../../../../ledger/index.js'
-import { oldestWayBack, type Release } from '../../../../lib/index.js'
+import { PREVIOUS_RELEASE, type Release } from '../../../../lib/index.js'
 import { NoRoomError, SCHEMA_VERSION, type Service } from '../../../../service/index.js'
 import { ApiError } from '../../../answer/api-error.js'
 import { headerJson } from '../../../answer/header-json.js'
@@ -19,9 +19,8 @@ export async function copyForBackup(call: Call): Promise<BackupCopy> {
   // Copying a large state can take longer than a connection may otherwise be idle.
   request.socket.setTimeout(0)
   try {
-    const release = rollbackTarget(call)
-    if (release !== null && release.schema < SCHEMA_VERSION)
-      return await copyForRelease(call, release)
+    if (canRollBack(call) && PREVIOUS_RELEASE.schema < SCHEMA_VERSION)
+      return await copyForRelease(call, PREVIOUS_RELEASE)
     return { snapshot: await app.service.takeSnapshot(access.revision), headers: [] }
   } catch (error) {
     if (!(error instanceof NoRoomError)) throw error
@@ -32,10 +31,8 @@ export async function copyForBackup(call: Call): Promise<BackupCopy> {
 }
 
 /** The command version decides, because a partly upgraded cluster can be rolled back even without an upgrade hold. */
-function rollbackTarget({ view }: Call): Release | null {
-  const version = view.reads.cluster()?.commandVersion ?? 1
-  // A cluster at version 1 has only just been created.
-  return version > 1 && version < COMMAND_VERSION ? oldestWayBack(version) : null
+function canRollBack({ view }: Call): boolean {
+  return (view.reads.cluster()?.commandVersion ?? COMMAND_VERSION) < COMMAND_VERSION
 }
 
 /** Falls back to an unconverted copy, which is better than no backup. */
