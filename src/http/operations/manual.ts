@@ -6,14 +6,6 @@ import { BuiltFiles, HTML, INDEX_PAGE } from './built-files.js'
 
 const files = new BuiltFiles('manual')
 
-/** Pages that the messages, alert rules or console of a release cite, and where their readers go today. */
-const MOVED_PAGES: ReadonlyMap<string, string> = new Map([
-  ['cluster', 'operate/cluster'],
-  ['deploy', 'operate/deploy'],
-  ['options', 'reference/options'],
-  ['use/planning', 'use/networks'],
-])
-
 export const manualRoutes: readonly Route[] = [
   defineRoute({
     method: 'GET',
@@ -44,7 +36,7 @@ async function manualPage(url: string, acceptEncoding: string): Promise<PageAnsw
   const root = `./${'../'.repeat(name.split('/').length - 1)}`
   // Messages and alerts cite a page by its source, such as docs/operate/recover.md.
   const page = name.replace(/^docs\/|\.(md|html)$/g, '')
-  const cited = `${MOVED_PAGES.get(page) ?? page}.html`
+  const cited = `${page}.html`
   if (names.has(cited)) return redirect(root + cited)
   return notFound(`The manual has no such page. See its <a href="${root}">contents</a>.`)
 }
