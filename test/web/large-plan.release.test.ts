@@ -1,14 +1,10 @@
-// The console with a plan that it loads in parts: from this node, and from an older one that knows only whole lists.
+// The console with a plan that it loads in parts.
 import type { Page } from 'playwright-core'
 import { t } from '../support/tap.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
 const SITES = 3
 const SUBNETS = 80
-const LISTS =
-  /\/api\/(v1\/(networks\/tree|dhcp\/scopes|vlans|zones|number-pools|grants|changes)|audit-logs)\?/
-const NEW_PARAMETERS =
-  /[?&](top|ids|children_of|beside|contains|q|for_hosts|nearly_full|covering|any|per_state|count|may_allocate|after_id)=|(vlans|zones|tree)\?.*limit=/
 
 const link = (page: Page, name: string) =>
   page.locator('.tall').getByRole('link', { name, exact: true })
@@ -37,50 +33,44 @@ t.test('a large plan', { skip: noBrowser, timeout: 500_000 }, async t => {
   }
   const host = await world.post('api/v1/allocations', { ip: '10.2.0.5', hostname: 'db' })
 
-  for (const isOlder of [false, true])
-    await t.test(isOlder ? 'from an older node' : 'from this node', async t => {
-      const page = await world.openAs(t, 'admin', 'cluster')
-      const visit = (path: string) => page.goto(`${world.daemon.url}/ui/${path}`)
-      const refused: string[] = []
-      page.on('response', response => response.status() === 400 && refused.push(response.url()))
-      if (isOlder)
-        await page.route(
-          ({ href }) => LISTS.test(href) && NEW_PARAMETERS.test(href),
-          route => route.continue({ url: `${route.request().url()}&unknown=1` }),
-        )
-      await visit('')
-      const site = page.locator('.tree-row', { hasText: '10.1.0.0/16' })
-      t.match(await site.textContent(), '176 × /24', 'a collapsed row knows its free space')
-      await site.getByRole('button').click()
-      await link(page, '10.1.2.0/24').waitFor()
-      await page.reload()
-      await link(page, '10.1.2.0/24').waitFor()
-      await page.getByLabel('Filter').fill('room')
-      await page.getByText('240 found').waitFor()
-      await page.getByLabel('Filter').fill('site=s2 ROOM-79')
-      await page.keyboard.press('Enter')
-      await page.getByRole('heading', { name: '10.2.158.0/24' }).waitFor()
+  await t.test('is shown in parts', async t => {
+    const page = await world.openAs(t, 'admin', 'cluster')
+    const visit = (path: string) => page.goto(`${world.daemon.url}/ui/${path}`)
+    const refused: string[] = []
+    page.on('response', response => response.status() === 400 && refused.push(response.url()))
+    await visit('')
+    const site = page.locator('.tree-row', { hasText: '10.1.0.0/16' })
+    t.match(await site.textContent(), '176 × /24', 'a collapsed row knows its free space')
+    await site.getByRole('button').click()
+    await link(page, '10.1.2.0/24').waitFor()
+    await page.reload()
+    await link(page, '10.1.2.0/24').waitFor()
+    await page.getByLabel('Filter').fill('room')
+    await page.getByText('240 found').waitFor()
+    await page.getByLabel('Filter').fill('site=s2 ROOM-79')
+    await page.keyboard.press('Enter')
+    await page.getByRole('heading', { name: '10.2.158.0/24' }).waitFor()
 
-      await visit(`networks/${host.network_id}?a=10.2.0.5`)
-      await page.getByRole('button', { name: 'Move', exact: true }).click()
-      await page.getByText('240 found').waitFor()
-      const options = page.locator('[name=network_id] option')
-      t.equal(await options.count(), 51)
-      t.equal(await options.nth(1).textContent(), '10.2.0.0/24 · room-0 · s2')
-      await page.locator('.choice').getByRole('searchbox').fill('room-79')
-      await page.getByText('3 found').waitFor()
-      t.match(await options.allTextContents(), ['', /s2$/, /s0$/, /s1$/])
+    await visit(`networks/${host.network_id}?a=10.2.0.5`)
+    await page.getByRole('button', { name: 'Move', exact: true }).click()
+    await page.getByText('240 found').waitFor()
+    const options = page.locator('[name=network_id] option')
+    t.equal(await options.count(), 51)
+    t.equal(await options.nth(1).textContent(), '10.2.0.0/24 · room-0 · s2')
+    await page.locator('.choice').getByRole('searchbox').fill('room-79')
+    await page.getByText('3 found').waitFor()
+    t.match(await options.allTextContents(), ['', /s2$/, /s0$/, /s1$/])
 
-      await visit('vlans')
-      await page.getByRole('heading', { name: /240/ }).waitFor()
-      t.equal(await page.locator('tbody tr').count(), 100)
-      await page.getByRole('button', { name: /^Show/ }).click()
-      await page.locator('tbody tr').nth(199).waitFor()
-      await page.getByLabel('Filter').fill('room-79 s1')
-      await page.getByRole('cell', { name: 'room-79' }).waitFor()
-      t.equal(await page.locator('tbody tr').count(), 1)
-      t.equal(refused.length > 0, isOlder, 'only an older node refuses a request', { refused })
-    })
+    await visit('vlans')
+    await page.getByRole('heading', { name: /240/ }).waitFor()
+    t.equal(await page.locator('tbody tr').count(), 100)
+    await page.getByRole('button', { name: /^Show/ }).click()
+    await page.locator('tbody tr').nth(199).waitFor()
+    await page.getByLabel('Filter').fill('room-79 s1')
+    await page.getByRole('cell', { name: 'room-79' }).waitFor()
+    t.equal(await page.locator('tbody tr').count(), 1)
+    t.same(refused, [], 'no request is refused')
+  })
 
   await t.test('a change refreshes the part of the tree that shows it, and no other', async t => {
     const page = await world.openAs(t, 'admin')

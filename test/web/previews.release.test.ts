@@ -53,7 +53,6 @@ t.test('warnings before a confirmation', { skip: noBrowser }, async t => {
       json: { reason, message: 'No preview.' },
     })
   const failures: Record<string, (route: Route) => unknown> = {
-    'an older node': failure(404, 'no-such-path'),
     'a route without a preview': failure(400, 'no-dry-run'),
     'a lost quorum': failure(503, 'no-leader'),
     'a proxy that refuses the path': failure(403),

@@ -62,7 +62,7 @@ t.test('warnings and held addresses in the console', { skip: noBrowser }, async 
     await addPrinter(10)
     await addPrinter(11)
     await visit(pageOf(10))
-    // Without a preview, as on an older node, the warning follows the release.
+    // Without a preview, the warning follows the release.
     await page.route('**/dry-run/**', route => route.abort(), { times: 1 })
     await button(page, 'Release').click()
     await warnings(page)

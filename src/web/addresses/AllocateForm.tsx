@@ -167,7 +167,7 @@ function detailsOf(form: HTMLFormElement): Omit<AllocationFields, 'ttl_hours'> {
   return { ...Object.fromEntries(entries), ...customFieldsOf(form) }
 }
 
-/** Left out if none is filled in, so that nodes of an earlier version understand the request. */
+/** Left out if none is filled in. */
 export function customFieldsOf(form: HTMLFormElement): Pick<AllocationFields, 'custom_fields'> {
   const values = changedValues(form)
   return Object.keys(values).length > 0 ? { custom_fields: values } : {}

@@ -7,18 +7,14 @@ import { BackupDays } from './BackupDays'
 import { DownloadBackup } from './DownloadBackup'
 import type { Status } from './status'
 
-/** A held upgrade can keep a cluster below this command version. A new cluster is at version 1 for a moment. */
-const BACKUP_NOTE_VERSION = 17
-
 export function Backups({ status }: { readonly status: Status }): ReactNode {
   const isAdmin = useHasPermission('admin')
-  const { last_backup: last, command_version: version } = status
-  const keepsNotes = version === 1 || version >= BACKUP_NOTE_VERSION
+  const { last_backup: last } = status
   return (
     <section className="backups" aria-label={t('backups')}>
       <h2>{t('backups')}</h2>
       {last && <LastBackup last={last} />}
-      {!last && keepsNotes && <p className="soon-word">{t('noBackupKnown')}</p>}
+      {!last && <p className="soon-word">{t('noBackupKnown')}</p>}
       {/* Nightly backups are checked, so a download alone does not end this advice. */}
       {!last?.checked_at && (
         <div>

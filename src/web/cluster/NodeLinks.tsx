@@ -6,8 +6,7 @@ import { milliseconds } from './columns'
 import { isNonVoter, type Member, type Status } from './status'
 
 export function NodeLinks({ status }: { readonly status: Status }): ReactNode {
-  // Behind a load balancer, a node of an older release may answer, and it reports no links.
-  const { members, links = [] } = status
+  const { members, links } = status
   if (links.length === 0) return null
   const columns: Column<Member>[] = [
     { title: t('connectionFrom'), cell: ({ node_id: node }) => <b>{t('nodeN', { node })}</b> },

@@ -6,7 +6,6 @@ import { type TextKey, t } from '../ui/i18n'
 export type Member = Api.Member
 export type Status = Api.ClusterStatus
 
-/** Nodes of older releases omit `voting`. */
 export const isNonVoter = ({ role, voting }: Member): boolean =>
   role === 'learner' && voting === false
 export const isBeingDemoted = (member: Member): boolean =>

@@ -34,8 +34,7 @@ type Props = {
 }
 
 export function RuleList({ network, ranges, scope, onEdit, editedAt }: Props): ReactNode {
-  // An older node sends none.
-  const { rules = [] } = scope
+  const { rules } = scope
   const isMoving = useRef(false)
   const addButton = useRef<HTMLButtonElement>(null)
   if (rules.length === 0 && !onEdit) return null

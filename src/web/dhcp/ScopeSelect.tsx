@@ -6,7 +6,6 @@ import { useNetworks, useTreeSearch } from '../networks/tree/tree-query'
 import { ChoiceSearch } from '../parts/ChoiceSearch'
 import { SelectField } from '../parts/Form'
 import { t } from '../ui/i18n'
-import { useScopes } from './scopes'
 
 type Props = {
   /** The text for choosing no network. */
@@ -20,13 +19,9 @@ type Props = {
 export function ScopeSelect({ none, value, onChange, others = [] }: Props): ReactNode {
   const [text, setText] = useState('')
   const part = useTreeSearch(text, { has_dhcp: true, limit: CHOICES_MAX })
-  const loaded = networksIn(part)
-  // The tree of an older node does not say which networks have a scope.
-  const isFromOlderNode = loaded.some(({ vrfId }) => vrfId === undefined)
-  const scopeIds = new Set(useScopes({}, isFromOlderNode)?.map(scope => scope.network_id))
   const named = useNetworks([value, ...others])
-  const matches = loaded
-    .filter(({ id, hasDhcp }) => (hasDhcp || scopeIds.has(id)) && !others.includes(id))
+  const matches = networksIn(part)
+    .filter(({ id, hasDhcp }) => hasDhcp && !others.includes(id))
     .concat(others.flatMap(id => named.get(id) ?? []))
     .filter(matcherOf(part?.query.q ?? ''))
     .sort((a, b) => Number(a.start - b.start))

@@ -55,7 +55,7 @@ export function TakeOverAll(): ReactNode {
 
 /** @returns a sentence for each network that was refused */
 async function takeOverEach(
-  { networks, shared_wires: wires = [] }: Api.DhcpTakeOver,
+  { networks, shared_wires: wires }: Api.DhcpTakeOver,
   signal: AbortSignal,
 ): Promise<string[]> {
   const refusals: string[] = []

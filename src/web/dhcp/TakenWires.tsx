@@ -3,10 +3,9 @@ import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
 import { t } from '../ui/i18n'
 
-/** A node that is not upgraded yet lists none. */
-type Props = { readonly wires: readonly Api.DhcpTakenWire[] | undefined }
+type Props = { readonly wires: readonly Api.DhcpTakenWire[] }
 
-export function TakenWires({ wires = [] }: Props): ReactNode {
+export function TakenWires({ wires }: Props): ReactNode {
   return wires.map(({ cidr, joins, left_out, would_join }) => (
     <div key={cidr}>
       {joins.length > 0 && <p>{t('dhcpWireJoined', { cidr, scopes: joins.join(', ') })}</p>}

@@ -3,7 +3,7 @@ import type { Rule } from './rules'
 
 export type Division = {
   readonly ranges: readonly string[]
-  /** An older node sends none. */
+  /** The form of a new scope has none. */
   readonly rules?: readonly Pick<Rule, 'match' | 'ranges' | 'deny'>[]
 }
 

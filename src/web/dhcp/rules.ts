@@ -60,11 +60,9 @@ export function effectLines(rule: Rule, rangeText: (id: string) => string): Rule
   return rule.deny ? [[t('dhcpDenied'), []], ...lines] : lines
 }
 
-/** Names the rules that match a client, and the one that decides its ranges or denies it. An older node names none. */
-export function matchedText(answer: { rules?: readonly string[]; rule?: string | null }): string {
-  const names = (answer.rules ?? []).map(name =>
-    name === answer.rule ? t('dhcpDecides', { name }) : name,
-  )
+/** Names the rules that match a client, and the one that decides its ranges or denies it. */
+export function matchedText(answer: { rules: readonly string[]; rule: string | null }): string {
+  const names = answer.rules.map(name => (name === answer.rule ? t('dhcpDecides', { name }) : name))
   return names.length === 0 ? '' : t('dhcpMatched', { n: names.length, names: names.join(', ') })
 }
 

@@ -1,9 +1,8 @@
 // The scopes that the user may see, and what the nodes decided about clients.
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import { call, hasNoMajority } from '../api/call'
+import { call, callPage, hasNoMajority } from '../api/call'
 import { queryClient } from '../api/client'
-import { readPart } from '../api/older-node'
 import {
   isAddressChange,
   isDnsChange,
@@ -41,11 +40,8 @@ const stopped = (scope: Scope): Scope => ({
   not_served_reason: t('dhcpHasStopped'),
 })
 
-/** During an upgrade an older node may answer, which does not send `enabled`. */
-export const asShown = (scope: Scope, hasStopped: boolean): Scope => ({
-  ...(hasStopped ? stopped(scope) : scope),
-  enabled: scope.enabled !== false,
-})
+export const asShown = (scope: Scope, hasStopped: boolean): Scope =>
+  hasStopped ? stopped(scope) : scope
 
 // Leases in scopes that are not listed can change the ranking. The poll of `useFreshScopes` picks that up.
 refreshWhen<readonly Scope[]>(scopesKey, (change, scopes, key) => {
@@ -58,7 +54,7 @@ refreshWhen<readonly Scope[]>(scopesKey, (change, scopes, key) => {
   return (key.at(-1) as Selection).worst_in ? 'soon' : 'by-size'
 })
 
-/** At least the selected scopes, the fullest first; undefined while loading. */
+/** The selected scopes, the fullest first; undefined while loading. */
 export function useScopes(
   query: Selection,
   isEnabled = true,
@@ -67,7 +63,7 @@ export function useScopes(
   const { data: scopes } = useQuery({
     queryKey: [...scopesKey, query],
     queryFn: async ({ signal }) =>
-      (await readPart({ path: '/api/v1/dhcp/scopes', query }, { signal })).rows,
+      (await callPage({ path: '/api/v1/dhcp/scopes', query }, { signal })).rows,
     enabled: isEnabled,
     placeholderData: keepPreviousData,
     refetchInterval: ({ state }) => isPolled && Boolean(state.data?.length) && SCOPES_POLL_MS,

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { readPart } from '../api/older-node'
+import { callPage } from '../api/call'
 import { NO_MAJORITY } from './scopes'
 
 const POLL_MS = 5_000
@@ -11,7 +11,7 @@ export function useHasStopped(isAsked: boolean): boolean {
     queryKey: ['networks', 'dhcp-stopped'],
     queryFn: async ({ signal }) => {
       const query = { level: 'none', any: true } as const
-      return (await readPart({ path: '/api/v1/dhcp/scopes', query }, { signal }, ['level'])).rows
+      return (await callPage({ path: '/api/v1/dhcp/scopes', query }, { signal })).rows
     },
     enabled: isAsked,
     refetchInterval: ({ state }) => state.data?.length !== 0 && POLL_MS,

@@ -6,7 +6,6 @@ import { queryClient } from '../api/client'
 import { isAddressChange, isNumberChange, refreshWhen } from '../api/refresh-rules'
 import type { Entered, Request } from '../api/request'
 import type { Api } from '../api/types'
-import { hasWords } from '../parts/search-text'
 import { liveQueryKey, useItem, usePart } from '../parts/useData'
 import { usePagedList } from '../parts/usePagedList'
 import { t } from '../ui/i18n'
@@ -41,13 +40,9 @@ export function useZones(q?: string): Found {
     query: { q, sort: 'name' },
   })
   const zones = pages
-    ?.flatMap(({ rows, isWhole }) =>
-      rows.zones.filter(
-        ({ name, vrf, networks }) => !isWhole || hasWords([name, vrf, ...networks], q),
-      ),
-    )
+    ?.flatMap(({ rows }) => rows.zones)
     .sort((a, b) => Number(a.is_reverse) - Number(b.is_reverse))
-  return { zones, total: pages?.[0]?.rows.total ?? zones?.length ?? 0, moreButton }
+  return { zones, total: pages?.[0]?.rows.total ?? 0, moreButton }
 }
 
 /** For the number of zones, and the addresses on which the node answers. */

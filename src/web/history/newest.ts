@@ -1,7 +1,7 @@
 // Keeps the newest page of the history current by reading only the entries that were added.
 import { queryOptions } from '@tanstack/react-query'
+import { callPage } from '../api/call'
 import { queryClient } from '../api/client'
-import { readPart } from '../api/older-node'
 import { refreshWhen } from '../api/refresh-rules'
 import type { Query } from '../api/request'
 import { knownSession } from '../api/session'
@@ -14,7 +14,7 @@ type Page = Api.OfficeAuditLog
 const newestKey = liveQueryKey('newest')
 refreshWhen(newestKey, () => 'now')
 
-/** @param query its `size` counts revisions, except on a node of the previous release, which counts entries */
+/** @param query its `size` counts revisions */
 export function newestOptions(
   path: '/api/audit-logs' | '/api/v1/changes',
   query: Query<'GET', '/api/v1/changes'> & { readonly size: number },
@@ -22,15 +22,11 @@ export function newestOptions(
   const queryKey = [...newestKey, path, query, knownSession()?.grants]
   const queryFn = async ({ signal }: { readonly signal: AbortSignal }): Promise<Page> => {
     const read = (afterId?: number) =>
-      readPart(
-        { path, query: { ...query, group_by: 'revision', after_id: afterId } },
-        { signal },
-        Object.keys(query),
-      )
+      callPage({ path, query: { ...query, group_by: 'revision', after_id: afterId } }, { signal })
     const known = queryClient.getQueryData<Page>(queryKey)
     const newestId = known?.data[0]?.id
-    const { rows: page, isWhole } = await read(newestId)
-    if (!known || newestId === undefined || isWhole || hasOlder(page)) return page
+    const { rows: page } = await read(newestId)
+    if (!known || newestId === undefined || hasOlder(page)) return page
     // The total includes the newest known revision, unless the history no longer has it.
     if (page.pagination.total !== revisionsOf(page.data).length + 1) return (await read()).rows
     const entries = [...page.data, ...known.data]

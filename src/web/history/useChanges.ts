@@ -3,7 +3,7 @@
 
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
-import { call, Refusal } from '../api/call'
+import { call } from '../api/call'
 import type { Query } from '../api/request'
 import type { Api } from '../api/types'
 import { type EntryGroup, groupEntries, revisionsOf } from './entry'
@@ -16,8 +16,6 @@ export type AuditSource = {
   readonly filter: AuditQuery
 }
 type Page = Api.OfficeAuditLog
-/** `page` is for a node of the previous release, which lists entries instead of revisions. */
-type Place = { readonly page: number; readonly beforeRevision?: number | undefined }
 
 /** In revisions. */
 const OLDER_PAGE_SIZE = 100
@@ -39,22 +37,17 @@ export type Changes = {
   readonly endsInBulk: boolean
 }
 
-async function readOlder(
+function readOlder(
   { path, filter }: AuditSource,
-  { page, beforeRevision }: Place,
+  beforeRevision: number | undefined,
   signal: AbortSignal,
 ): Promise<Page> {
-  const read = (paging: AuditQuery): Promise<Page> =>
-    call(
-      { method: 'GET', path, query: { ...filter, ...paging, size: OLDER_PAGE_SIZE } },
-      { signal },
-    )
-  try {
-    return await read({ group_by: 'revision', before_revision: beforeRevision })
-  } catch (error) {
-    if (!(error instanceof Refusal) || error.status !== 400) throw error
-    return read({ page })
-  }
+  const paging = {
+    group_by: 'revision',
+    before_revision: beforeRevision,
+    size: OLDER_PAGE_SIZE,
+  } as const
+  return call({ method: 'GET', path, query: { ...filter, ...paging } }, { signal })
 }
 
 /** @param isReading whether the user is reading, in which case new entries are withheld */
@@ -65,11 +58,8 @@ export function useChanges(filter: AuditQuery, isReading: boolean): Changes {
   const older = useInfiniteQuery({
     queryKey: ['audit', path, filter],
     queryFn: ({ pageParam, signal }) => readOlder(source, pageParam, signal),
-    initialPageParam: { page: 1 } as Place,
-    getNextPageParam: (last, pages) =>
-      hasOlder(last)
-        ? { page: pages.length + 1, beforeRevision: last.data.at(-1)?.revision }
-        : undefined,
+    initialPageParam: undefined as number | undefined,
+    getNextPageParam: last => (hasOlder(last) ? last.data.at(-1)?.revision : undefined),
     placeholderData: keepPreviousData,
   })
   // The change feed invalidates this query on every change.

@@ -1,6 +1,6 @@
 // History stores some things only by id: whom and what a grant is for, a number's pool, where an address went.
 import { useQueries } from '@tanstack/react-query'
-import { readPart } from '../api/older-node'
+import { callPage } from '../api/call'
 import { useNetworks } from '../networks/tree/tree-query'
 import { readWholeList } from '../parts/useData'
 import type { Entry, EntryGroup, Values } from './entry'
@@ -50,9 +50,9 @@ async function readNamed(
   signal: AbortSignal,
 ): Promise<readonly Values[]> {
   if (type === 'zone')
-    return (await readPart({ path: lists.zone, query: { ids } }, { signal })).rows.zones
+    return (await callPage({ path: lists.zone, query: { ids } }, { signal })).rows.zones
   if (type === 'number_pool')
-    return (await readPart({ path: lists.number_pool, query: { ids } }, { signal })).rows
+    return (await callPage({ path: lists.number_pool, query: { ids } }, { signal })).rows
   return readWholeList({ path: lists[type] }, signal)
 }
 

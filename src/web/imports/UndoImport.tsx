@@ -68,7 +68,7 @@ function Affected({ importJob, result }: Props & { readonly result: 'add' | 'cha
   )
 }
 
-/** Shows only the general rule until the server has answered, or if it is too old to tell. */
+/** Shows only the general rule until the server has answered, or if it refuses the preview. */
 function Staying({ importJob: { id } }: Props): ReactNode {
   const query = { would_stay: true, limit: NAMED_MAX + 1 }
   const { data: rows = [] } = useQuery({

@@ -1,6 +1,5 @@
 // Converts between a network, the texts in its form, and the body of a request.
-import { call, Refusal } from '../api/call'
-import { readPart } from '../api/older-node'
+import { call, callPage, Refusal } from '../api/call'
 import { knownSession } from '../api/session'
 import type { Api } from '../api/types'
 import { searchTextOf } from '../parts/search-text'
@@ -97,7 +96,7 @@ export async function readForm(
   // A search that is cut short must not end in part of a number, which would match nothing.
   const words = vlanSearchOf(texts.vlan_id).trim()
   const q = searchTextOf(words) === words ? words : searchTextOf(words)?.replace(/\d+$/, '')
-  const { rows } = await readPart({ path: '/api/v1/vlans', query: { q, bare: false } })
+  const { rows } = await callPage({ path: '/api/v1/vlans', query: { q, bare: false } })
   const vlans = vlansNamed(texts.vlan_id, rows.vlans)
   const site = vlans.length > 1 && (texts.site || (await findInheritedSite()))
   if (!site) return { texts, vlans }

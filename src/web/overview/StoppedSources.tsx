@@ -13,7 +13,7 @@ const sourcesKey = liveQueryKey('sources')
 // A source becomes overdue with time, and the alert that follows is a change.
 refreshWhen(sourcesKey, () => 'soon')
 
-/** The import sources that have not run within their expected interval. An older node reports none. */
+/** The import sources that have not run within their expected interval. */
 export function useStoppedSources(): readonly Source[] {
   const sources = useData(sourcesKey, { path: '/api/v1/sources' })
   return sources?.filter(({ overdue }) => overdue) ?? []

@@ -1,9 +1,8 @@
 // Queries for the overview: days until networks are full, upcoming expiries, and MAC address conflicts.
 
 import { useQuery } from '@tanstack/react-query'
-import { call, callPage } from '../api/call'
+import { call, callPage, type PageOf } from '../api/call'
 import { now } from '../api/clock'
-import { type Part, readPart } from '../api/older-node'
 import { refreshWhen } from '../api/refresh-rules'
 import type { Read } from '../api/request'
 import type { Allocation, Api } from '../api/types'
@@ -39,8 +38,8 @@ const useAlerts = (kind: Api.VrfAlert['kind']): Api.VrfAlert[] | undefined =>
         query: { kind, limit: ALERTS_PER_PAGE },
       }
       while (next !== null) {
-        const page: Part<'/api/v1/alerts'> = await readPart(next, { signal }, ['limit', 'cursor'])
-        alerts.push(...page.rows.filter(alert => alert.kind === kind))
+        const page: PageOf<'/api/v1/alerts'> = await callPage(next, { signal })
+        alerts.push(...page.rows)
         next = page.next
       }
       return alerts

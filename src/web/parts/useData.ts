@@ -1,6 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
 import { callPage, type PageOf, Refusal } from '../api/call'
-import { readPart } from '../api/older-node'
 import type { OnlyKnown, Path, Read } from '../api/request'
 import type { Answer } from '../api/types'
 
@@ -78,15 +77,11 @@ export async function readWholeList<P extends ListPath>(
   return all
 }
 
-/** As `useData`, for a part of a list. An older node answers with the whole list; see `readPart`. */
+/** As `useData`, for a part of a list. Each part is cached separately under the key. */
 export function usePart<P extends Path<'GET'>>(
   key: readonly unknown[],
   read: Read<P>,
   isEnabled = true,
 ): Answer<'GET', P> | undefined {
-  return useQuery({
-    queryKey: [...key, read],
-    queryFn: async ({ signal }) => (await readPart<P>(read, { signal })).rows,
-    enabled: isEnabled,
-  }).data
+  return useRead<P>([...key, read], read, isEnabled).data
 }

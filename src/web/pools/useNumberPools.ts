@@ -1,7 +1,6 @@
 // The list of number pools, in pages.
 import type { ReactNode } from 'react'
 import type { Query } from '../api/request'
-import { hasWords } from '../parts/search-text'
 import { usePagedList } from '../parts/usePagedList'
 import { type NumberPool, poolsKey } from './pools'
 
@@ -24,17 +23,9 @@ export const isNearlyFull = ({
 }): boolean => free <= total * (1 - NEARLY_FULL_RATIO)
 
 export function useNumberPools(query: Query<'GET', '/api/v1/number-pools'>): Found {
-  const { pages, moreButton } = usePagedList(
-    [...poolsKey, 'number'],
-    { path: '/api/v1/number-pools', query: { ...query, count: true } },
-    { keep: ['kind'] },
-  )
-  const pools = pages
-    ?.flatMap(({ rows }) => rows)
-    .filter(({ name, description }) => hasWords([name, description], query.q))
-    .filter(
-      ({ available_count: free, total_values: total }) =>
-        !query.nearly_full || isNearlyFull({ free, total }),
-    )
-  return { pools, total: pages?.[0]?.total || (pools?.length ?? 0), moreButton }
+  const { pages, moreButton } = usePagedList([...poolsKey, 'number'], {
+    path: '/api/v1/number-pools',
+    query: { ...query, count: true },
+  })
+  return { pools: pages?.flatMap(({ rows }) => rows), total: pages?.[0]?.total ?? 0, moreButton }
 }

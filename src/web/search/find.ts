@@ -47,9 +47,7 @@ export type Found = Total & {
 }
 export const nothingFound: Found = { results: [], shown: 0, total: 0, isTotalMinimum: false }
 
-const PLAN_KINDS = 'address,range,vlan,network'
-const NAME_KINDS = `${PLAN_KINDS},zone,record,former`
-const ALL_KINDS = `${NAME_KINDS},site,prefix`
+const KINDS = 'address,range,vlan,network,zone,record,former,site,prefix'
 const FIRST_LIMIT = 16
 const PAGE_LIMIT = 100
 /** Even "show all" ends here, as nobody reads more. */
@@ -68,7 +66,7 @@ export function searchQuery(text: string, showsAll = false) {
       if (text === '') return nothingFound
       const limit = showsAll ? PAGE_LIMIT : FIRST_LIMIT
       let [page, held] = await Promise.all([
-        firstPage({ q: text, limit }, signal),
+        callPage({ path: '/api/v1/search', query: { q: text, limit, kinds: KINDS } }, { signal }),
         holdersStarting(text, showsAll ? SHOWN_MAX : HOLDERS_MAX, signal),
       ])
       const hits = [...page.rows]
@@ -90,18 +88,7 @@ export function searchQuery(text: string, showsAll = false) {
   }
 }
 
-/** A node of an earlier version refuses the kinds that it does not know. */
-function firstPage(query: { q: string; limit: number }, signal: AbortSignal) {
-  const ask = (kinds: string) =>
-    callPage({ path: '/api/v1/search', query: { ...query, kinds } }, { signal })
-  const askInstead = (kinds: string) => (error: unknown) => {
-    if (error instanceof Refusal && error.status === 400) return ask(kinds)
-    throw error
-  }
-  return ask(ALL_KINDS).catch(askInstead(NAME_KINDS)).catch(askInstead(PLAN_KINDS))
-}
-
-/** A text that cannot be a name is refused, as is the request by a node of an earlier version. */
+/** A text that cannot be a name is refused. */
 async function holdersStarting(prefix: string, limit: number, signal: AbortSignal) {
   return call(
     { method: 'GET', path: '/api/v1/holders', query: { prefix, limit } },

@@ -15,8 +15,7 @@ import { type Column, List } from '../parts/List'
 import { ListFilter } from '../parts/ListFilter'
 import { SummaryPage } from '../parts/Page'
 import { hasWords, useSearchText } from '../parts/search-text'
-import { PAGE_SIZE, usePagedList } from '../parts/usePagedList'
-import { useTruncated } from '../parts/useTruncated'
+import { usePagedList } from '../parts/usePagedList'
 import { Icon } from '../ui/Icon'
 import { t } from '../ui/i18n'
 import { Loading } from '../ui/Loading'
@@ -40,14 +39,13 @@ export function Grants({ selectedId, sections }: SectionProps): ReactNode {
   const isShort = all?.next === null
   const q = useSearchText(filter)
   const { pages, moreButton } = useGrantPages(isShort ? undefined : q)
-  const grants = pages?.flatMap(({ rows, isWhole }) =>
-    isShort || isWhole
+  const grants = pages?.flatMap(({ rows }) =>
+    isShort
       ? rows.filter(grant => hasWords([holderText(grant), scopeText(grant.scope)], filter))
       : rows,
   )
   const found = grants ?? []
-  const [shown, showAllButton] = useTruncated(found, pages?.[0]?.isWhole ? PAGE_SIZE : Infinity)
-  const n = all?.total || (all?.rows.length ?? 0)
+  const n = all?.total ?? 0
   return (
     <SummaryPage
       title={t('grants')}
@@ -65,9 +63,9 @@ export function Grants({ selectedId, sections }: SectionProps): ReactNode {
       {!grants && <Loading />}
       {n > 0 && found.length === 0 && <p className="quiet">{t('nothingMatches', { filter })}</p>}
       {found.length > 0 && (
-        <List label={t('grants')} rows={shown} columns={columns()} keyOf={({ id }) => id} />
+        <List label={t('grants')} rows={found} columns={columns()} keyOf={({ id }) => id} />
       )}
-      {showAllButton ?? moreButton}
+      {moreButton}
     </SummaryPage>
   )
 }

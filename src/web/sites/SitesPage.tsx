@@ -36,7 +36,6 @@ function SiteList(): ReactNode {
     queryKey: sitesKey,
     queryFn: ({ signal }) => call({ method: 'GET', path: '/api/v1/sites' }, { signal }),
   })
-  // During an upgrade, the answer may come from a node that has no list of sites.
   if (!sites && error)
     return (
       <SummaryPage title={t('sites')} headline={t('sites')}>

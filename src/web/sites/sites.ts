@@ -19,11 +19,7 @@ export const sitePath = (site: string): string => `sites/${encodeURIComponent(si
 
 export type SiteFormProps = { readonly site: Api.Site; readonly onClose: () => void }
 
-/** The list is never shortened, because each spelling may be a site that the user did not mean. An older node sends none. */
-export function spellingsText({
-  spellings = [],
-}: {
-  readonly spellings?: readonly string[]
-}): string {
+/** The list is never shortened, because each spelling may be a site that the user did not mean. */
+export function spellingsText({ spellings }: { readonly spellings: readonly string[] }): string {
   return spellings.map(value => `“${value}”`).join(', ')
 }

@@ -10,8 +10,7 @@ import { MissingPanel } from '../parts/Missing'
 import { SummaryPage } from '../parts/Page'
 import { useSearchText } from '../parts/search-text'
 import { useData, usePart } from '../parts/useData'
-import { PAGE_SIZE, usePagedList } from '../parts/usePagedList'
-import { useTruncated } from '../parts/useTruncated'
+import { usePagedList } from '../parts/usePagedList'
 import { Icon } from '../ui/Icon'
 import { t } from '../ui/i18n'
 import { Link } from '../ui/Link'
@@ -50,12 +49,8 @@ export function VlansPage({ subpath }: PageProps): ReactNode {
   )
   const rows = pages?.flatMap(page => rowsOf(page.rows)) ?? []
   const found = rows.filter(row => matches(row, filter))
-  const [shown, showAllButton] = useTruncated(found, pages?.[0]?.isWhole ? PAGE_SIZE : Infinity)
-  if (!pages || !counted || !anyPool || !ownPools) return <Loading />
-  const totals = counted.totals ?? {
-    vlans: counted.vlans.length,
-    bare_numbers: counted.bare_numbers.length,
-  }
+  const totals = counted?.totals
+  if (!pages || !totals || !anyPool || !ownPools) return <Loading />
   const hasRows = totals.vlans + totals.bare_numbers > 0
   const urlOf = (id: string): string =>
     `vlans${id && `/${id}`}${filter && `?${new URLSearchParams({ q: filter })}`}`
@@ -97,7 +92,7 @@ export function VlansPage({ subpath }: PageProps): ReactNode {
       {found.length > 0 ? (
         <List
           label={t('vlansTab')}
-          rows={shown}
+          rows={found}
           columns={columnsFor(urlOf)}
           keyOf={({ vlan, value }) => vlan?.id ?? value}
           isSelected={({ vlan }) => vlan?.id === subpath}
@@ -105,7 +100,7 @@ export function VlansPage({ subpath }: PageProps): ReactNode {
       ) : (
         hasRows && <p className="quiet">{t('nothingMatches', { filter })}</p>
       )}
-      {showAllButton ?? moreButton}
+      {moreButton}
     </SummaryPage>
   )
 }

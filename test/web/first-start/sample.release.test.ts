@@ -141,24 +141,4 @@ t.test('the sample data', { skip: noBrowser, timeout: 500_000 }, async t => {
     await world.delete(`api/v1/networks/${nested.id}`)
     t.same(await readAll(), own)
   })
-
-  await t.test('of release 1.5.0 can be removed', async t => {
-    const own = await readAll()
-    const description = 'Sample data'
-    const marks = { vrf: 'sample', tags: ['sample-data'] }
-    await post('vrfs', { name: 'sample', description })
-    await post('ip-pools', {
-      name: 'sample-links',
-      cidr: '198.18.0.0/24',
-      pool_type: 'ipv4',
-      description,
-    })
-    await post('networks', { cidr: '10.0.0.0/8', ...marks })
-    const { id: network_id } = await post('networks', { cidr: '10.2.2.0/24', ...marks })
-    await post('allocations', { network_id, ip: '10.2.2.19', hostname: 'phone-9.sha' })
-    await post('ranges', { network_id, first: '10.2.2.100', last: '10.2.2.199', name: 'DHCP' })
-    await click('Remove sample data')
-    await confirmRemoval()
-    t.same(await readAll(), own)
-  })
 })

@@ -22,8 +22,6 @@ export const RECORDS = [
   { name: '@', type: 'TXT', data: 'v=spf1 mx -all' },
   { name: '_ldap._tcp', type: 'SRV', data: `0 0 389 ham-web-3.${ZONE.name}` },
 ] as const
-/** Release 1.5.0 put its sample networks into this VRF. */
-export const FORMER_VRF = 'sample'
 
 const DAY_HOURS = 24
 
@@ -58,31 +56,12 @@ export const sampleNetworks: readonly SampleNetwork[] = [
   ...sites.flatMap(siteNetworks),
 ]
 
-/** The networks of the sample that release 1.5.0 added, with what is needed to recognize their contents. */
-const formerNetworks: readonly SampleNetwork[] = [
-  { fields: { cidr: '10.0.0.0/8' } },
-  { fields: { cidr: '2001:db8::/32' } },
-  ...sites.flatMap(({ code, number }) => [
-    { fields: { cidr: `10.${number}.0.0/16` } },
-    ...subnets.map((subnet, index) => ({
-      fields: { cidr: `10.${number}.${index}.0/24` },
-      ...ipv4Contents(`10.${number}.${index}`, subnet, name => `${name}.${code}`),
-    })),
-    { fields: { cidr: `2001:db8:${number}::/48` } },
-    {
-      fields: { cidr: `2001:db8:${number}::/64` },
-      hosts: ipv6Hosts(`2001:db8:${number}::`, n => `web-${n}.${code}`),
-    },
-  ]),
-]
-
 type Known = { readonly vrf: string; readonly cidr: string; readonly tags: readonly string[] }
 
 /** What the sample put into a network, or undefined if the network is the user's. A copy keeps the tag, but not the prefix. */
 export function sampleOf({ vrf, cidr, tags }: Known): SampleNetwork | undefined {
-  if (!tags.includes(TAG)) return undefined
-  const candidates = vrf === VRF ? sampleNetworks : vrf === FORMER_VRF ? formerNetworks : []
-  return candidates.find(({ fields }) => fields.cidr === cidr)
+  if (vrf !== VRF || !tags.includes(TAG)) return undefined
+  return sampleNetworks.find(({ fields }) => fields.cidr === cidr)
 }
 
 function container(cidr: string, description: string, site?: string): SampleNetwork {
@@ -107,7 +86,7 @@ function dualStackSubnet(site: Site, subnet: Subnet, index: number): SampleNetwo
     value: String(100 * number + 10 * index),
     name: `${subnet.name} ${code.toUpperCase()}`,
   }
-  const contents = ipv4Contents(ipv4, subnet, name => `${code}-${name}`)
+  const contents = ipv4Contents(ipv4, subnet, code)
   const hasScope = contents.range !== undefined && site === sites[0]
   return [
     {
@@ -128,14 +107,14 @@ function dualStackSubnet(site: Site, subnet: Subnet, index: number): SampleNetwo
 function ipv4Contents(
   prefix: string,
   { host, used }: Subnet,
-  withSite: (name: string) => string,
+  siteCode: string,
 ): Pick<SampleNetwork, 'hosts' | 'reserved' | 'range'> {
   const at = (octet: number): string => `${prefix}.${octet}`
   return {
     hosts: Array.from({ length: used }, (_, n) => ({
       // Where there is room, leave every ninth address free, to mimic a network where hosts come and go.
       ip: at(used > 200 ? n + 10 : n + 10 + Math.floor(n / 8)),
-      hostname: withSite(`${host}-${n + 1}`),
+      hostname: `${siteCode}-${host}-${n + 1}`,
       // Every 25th host is a lease.
       ...(n % 25 === 3 && { ttl_hours: DAY_HOURS }),
     })),

@@ -6,7 +6,6 @@ import { readWholeList } from '../../parts/useData'
 import { applyInBatches, type Step } from './sample'
 import {
   BLOCKS,
-  FORMER_VRF,
   LINK_POOL,
   MARK,
   RANGE_NAME,
@@ -49,7 +48,6 @@ export async function planRemoval(): Promise<Removal> {
   await addLinkPool(removal)
   const reservations = await readWholeList({ path: '/api/v1/reservations' })
   for (const network of networks.toReversed()) await addNetwork(removal, network, reservations)
-  await addFormerVrf(removal, ids)
   return removal
 }
 
@@ -150,22 +148,6 @@ async function addNetwork(
   }
   // This ends its holds and leaves nested networks. It is refused if an address was added since the plan was made.
   deletions.push(() => call({ method: 'DELETE', path: '/api/v1/networks/{id}', params }))
-}
-
-/** The VRF stays if the user has networks or addresses of their own in it. */
-async function addFormerVrf({ deletions }: Removal, sampleIds: ReadonlySet<string>): Promise<void> {
-  const vrfs = await readWholeList({ path: '/api/v1/vrfs' })
-  const vrf = vrfs.find(({ name, description }) => name === FORMER_VRF && description === MARK)
-  if (!vrf) return
-  const query = { vrf: FORMER_VRF }
-  const networks = await readWholeList({ path: '/api/v1/networks/tree', query })
-  const outside = await readWholeList({ path: '/api/v1/networks/outside', query })
-  const zones = await readWholeList({ path: '/api/v1/zones', query })
-  const isInUse = outside.length + zones.length > 0 || networks.some(({ id }) => !sampleIds.has(id))
-  if (!isInUse)
-    deletions.push(() =>
-      call({ method: 'DELETE', path: '/api/v1/vrfs/{id}', params: { id: vrf.id } }),
-    )
 }
 
 /** @param removal a plan without obstacles. After a failure, a new plan finds what is left. */

@@ -1,8 +1,8 @@
 // Loads parts of the network tree, which the change feed keeps current. A part includes the ancestors of its networks,
-// and from an older node it is the whole tree, so callers look up or filter what they need in it.
+// so callers look up or filter what they need in it.
 import { keepPreviousData, queryOptions, useQueries, useQuery } from '@tanstack/react-query'
+import { callPage } from '../../api/call'
 import { queryClient } from '../../api/client'
-import { readPart } from '../../api/older-node'
 import { refreshWhen } from '../../api/refresh-rules'
 import { useSearchText } from '../../parts/search-text'
 import { type Block, formatAddress } from '../cidr'
@@ -27,7 +27,7 @@ refreshWhen<NetworkTreeData>(partsKey, (change, tree, key) =>
 
 export type TreePart = NetworkTreeData & {
   readonly query: TreeQuery
-  /** The number of matches of a search, including those beyond its limit; 0 from an older node. */
+  /** The number of matches of a search, including those beyond its limit. */
   readonly total: number
 }
 
@@ -36,9 +36,9 @@ export const isNetworkId = (id: string | null | undefined): id is string =>
 
 export async function readTree(
   query: TreeQuery,
-  options: Parameters<typeof readPart>[1] = {},
+  options: Parameters<typeof callPage>[1] = {},
 ): Promise<TreePart> {
-  const { rows, total } = await readPart({ path: '/api/v1/networks/tree', query }, options, ['vrf'])
+  const { rows, total } = await callPage({ path: '/api/v1/networks/tree', query }, options)
   return { ...buildNetworkTree(rows.map(readNetwork)), query, total }
 }
 

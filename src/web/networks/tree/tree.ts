@@ -18,7 +18,7 @@ export type Network = Block & {
   readonly vlanName: string | null
   /** Its own, or else those that it inherits. */
   readonly labels: Labels
-  /** The same labels as people typed them. An older node sends only the slugs. */
+  /** The same labels as people typed them. */
   readonly labelNames: Labels
   readonly inherited: Api.InheritedLabels
   /** The network's location, unless it only repeats the name of its site. */
@@ -49,7 +49,6 @@ export type Network = Block & {
   readonly words: string
   /** The id of the VLAN that it names. */
   readonly vlanRef: string | undefined
-  /** An older node sends the whole tree, and none of the following four. */
   readonly vrfId: string | undefined
   readonly hasDhcp: boolean
   readonly childCount: number
