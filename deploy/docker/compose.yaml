@@ -42,8 +42,9 @@ x-node: &node
         - { node_id: 3, raft_addr: "node3:5001", api_addr: "node3:8080" }
     IPAM_CONFIG: /run/ipam/cluster.yaml
     IPAM_PEER_LISTEN: 0.0.0.0:5001
-    # These two have no value here, so they are passed on only if they are set. A default would override cluster.yaml.
+    # These have no value here, so they are passed on only if they are set. A default would override cluster.yaml.
     IPAM_UPGRADE_HOLD:
+    IPAM_UPGRADE_ALL_STOPPED:
     IPAM_JOIN:
     # Without it the first leader makes a password for `admin` and prints it: docker compose logs | grep password
     IPAM_ADMIN_PASSWORD: ${IPAM_ADMIN_PASSWORD:-}

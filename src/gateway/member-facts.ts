@@ -47,7 +47,7 @@ export class MemberFactsExchange {
     this.#dependencies = dependencies
   }
 
-  /** Returns the facts of the nodes that answer in time. Nodes too old for command version 7 never answer. */
+  /** Returns the facts of the nodes that answer in time. */
   async ask(nodeIds: readonly NodeId[], timeoutMs: number): Promise<FactsByNode> {
     const { nodeId, sessionStart } = this.#options
     const { raft, clock } = this.#dependencies

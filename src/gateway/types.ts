@@ -101,24 +101,24 @@ export type MachineFacts = {
   /** Usage of the disk that holds the data directory. */
   readonly diskUsedBytes: number | null
   readonly diskTotalBytes: number | null
-  /** How much the node can still write to that disk and keep room to copy its state. Earlier releases omit it. */
+  /** How much the node can still write to that disk and keep room to copy its state. */
   readonly diskRoomBytes?: number
-  /** When the first of its certificates expires. Absent without TLS, and in earlier releases. */
+  /** When the first of its certificates expires. Absent without TLS. */
   readonly certificateEndMs?: number
   /** The node has checked its own state, and found damage. */
   readonly isStateDamaged?: true
-  /** Its state differs from the majority's, so it refuses all requests. Earlier releases omit it. */
+  /** Its state differs from the majority's, so it refuses all requests. */
   readonly hasDiverged?: true
-  /** The foreign nodes that it has encountered in the last few seconds. Earlier releases omit it. */
+  /** The foreign nodes that it has encountered in the last few seconds. */
   readonly foreignNodes?: readonly ForeignNode[]
   /**
    * The address at which a restored or recovered node could not reach itself. Only the sole member of a cluster has
    * this field, so it is never sent to another node.
    */
   readonly unconfirmedAddress?: string
-  /** Duplicate processes with a member's id that it has recently refused. Earlier releases omit it. */
+  /** Duplicate processes with a member's id that it has recently refused. */
   readonly copies?: readonly RefusedCopy[]
-  /** The options that control sign-in, each with its value or a digest of it. Earlier releases omit it. */
+  /** The options that control sign-in, each with its value or a digest of it. */
   readonly signIn?: readonly (readonly [key: string, value: string])[]
   /** How long it retains idempotency keys. Present only if its `idempotency.keys_max` shortens that time. */
   readonly keyLifeMs?: number
@@ -126,11 +126,11 @@ export type MachineFacts = {
   readonly heldSinceMs?: number
   /** From a leader: the members that need a snapshot which their older program cannot open. */
   readonly tooOldIds?: readonly number[]
-  /** When each of its certificate files expires. Earlier releases omit it. */
+  /** When each of its certificate files expires. */
   readonly certificateEnds?: readonly CertificateEnd[]
   /** The addresses in `dns.listen` that it cannot bind yet, each with the system's error code. */
   readonly dnsWaiting?: readonly (readonly [address: string, code: string])[]
-  /** Whether its disk is persistently slow. This and the following facts are absent up to release 1.4.0. */
+  /** Whether its disk is persistently slow. */
   readonly diskSlow?: boolean
   /** How long its recent log syncs took. Absent before the first one. */
   readonly fsyncMs?: number
@@ -166,7 +166,7 @@ export interface GatewayView {
   leaderView(timeoutMs: number, options?: LeaderViewOptions): Promise<LeaderView>
   /** This node's connections with its peers. Absent if the transport does not track them. */
   readonly peerLinks?: (() => readonly PeerLinkHealth[]) | undefined
-  /** Returns the facts of the nodes that answer in time. Only nodes that support command version 7 answer. */
+  /** Returns the facts of the nodes that answer in time. */
   memberFacts(
     nodeIds: readonly number[],
     timeoutMs: number,

@@ -52,7 +52,7 @@ export type MemberProgress = Omit<PeerProgress, 'waitTicks' | 'writeTicks'> & {
   readonly waitMs: number
   /** About the longest time that it has recently needed to receive and store entries. */
   readonly writeMs: number
-  /** It has reported that a write has taken too long even for a slow disk. Older releases never report that. */
+  /** It has reported that a write has taken too long even for a slow disk. */
   readonly isDiskStuck: boolean
 }
 

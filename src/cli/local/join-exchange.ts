@@ -78,8 +78,7 @@ export async function awaitJoined(
       const outcome = await ask(newcomer, address, true)
       if (outcome.type !== 'answered') continue
       const { answer } = outcome
-      // Release 1.4.0 sends neither `complete` nor `voting`.
-      if (answer.complete || answer.has_vote || answer.stays_learner) return answer
+      if (answer.complete || answer.stays_learner) return answer
       isNonVoter = answer.voting === false
       break
     }

@@ -11,7 +11,7 @@ export type InheritedHold = {
   readonly note: string
 }
 
-/** The service's environment file is preferred, because older releases reject the option in cluster.yaml. */
+/** The service's environment file is preferred, because the manual's procedure looks for the hold there. */
 export function inheritedHold({ given, service, configFile }: Machine): InheritedHold {
   if (given['upgrade.hold'] === false) {
     const note =

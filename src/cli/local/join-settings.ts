@@ -1,25 +1,18 @@
 // What a newcomer takes from the cluster's answer, and what its administrator must know about its sign-in.
 import type { Api } from '../../client/index.js'
-import { environmentName, isLoopbackHost } from '../../config/index.js'
-import { CommandError, exitCodes } from '../index.js'
+import { isLoopbackHost } from '../../config/index.js'
 import { inheritedHold } from './join-hold.js'
 import type { Machine } from './machine.js'
 import type { MemberSettings } from './member-files.js'
 
-/** An older member tells neither `expected_node_id` nor `auth.core`. */
-type Offer = Pick<Api.Joined, 'node_id' | 'options' | 'upgrade_hold'> & {
-  readonly expected_node_id?: number
-}
+type Offer = Pick<Api.Joined, 'node_id' | 'expected_node_id' | 'options' | 'upgrade_hold'>
 
-/** An option that is null has its default. @throws CommandError if a variable sets an id that cannot be checked */
+/** An option that is null has its default. */
 export function settingsOf(offer: Offer, machine: Machine): MemberSettings {
-  const nodeId = offer.node_id ?? offer.expected_node_id
-  if (nodeId === undefined) refuseIdVariable(machine)
   const hold = offer.upgrade_hold ? inheritedHold(machine) : null
   const options = { ...offer.options, ...hold?.options, 'auth.core': coreAuthOf(offer, machine) }
-  // Without an id, any will do to try the configuration.
   return {
-    nodeId: nodeId ?? 1,
+    nodeId: offer.node_id ?? offer.expected_node_id,
     clusterId: Number(offer.options.cluster_id ?? 1),
     options,
     holdFile: hold?.environmentFile,
@@ -39,8 +32,6 @@ export function signInNotes(offer: Offer, machine: Machine): string[] {
 
 function coreAuthNotes(offer: Offer, machine: Machine): string[] {
   switch (offer.options['auth.core']) {
-    case 'required':
-      return []
     case 'open':
       return [
         'Like the members, this node has auth.core: open. Everybody who reaches it can change every address without signing in.',
@@ -52,9 +43,7 @@ function coreAuthNotes(offer: Offer, machine: Machine): string[] {
           : 'The members have no auth.core, and so are open to their own machine. This node listens beyond loopback, and has auth.core: required. Give all of them the same value.',
       ]
     default:
-      return [
-        `This node has auth.core: required. The member that answered is too old to tell its own: if the members are open, change it in ${machine.configFile} and restart the node.`,
-      ]
+      return []
   }
 }
 
@@ -63,13 +52,4 @@ function coreAuthOf({ options }: Offer, { listen }: Machine): unknown {
   const theirs = options['auth.core']
   if (theirs === null && listen.every(({ host }) => isLoopbackHost(host))) return null
   return theirs ?? 'required'
-}
-
-function refuseIdVariable({ environment, service }: Machine): void {
-  const name = environmentName('node')
-  if (environment[name] === undefined) return
-  throw new CommandError(
-    `${name}=${environment[name]} in ${service?.origins[name] ?? 'the environment'} would override the id that the cluster gives this node. Remove it there, and run this again`,
-    exitCodes.usage,
-  )
 }

@@ -17,10 +17,9 @@ t.test('a newcomer signs clients in as the members do, or the difference is told
     ['open', exposed, 'open', /auth.core: open/],
     [null, required, 'unset', /no auth.core. Everybody on this machine/],
     [null, exposed, 'required', /members have no auth.core.* has auth.core: required/],
-    [undefined, exposed, 'required', /too old to tell/],
   ] as const) {
     const machine = await machineOf({ dir: t.testdir({ 'cluster.yaml': before }), address }, {})
-    const offer = { node_id: 2, options: theirs === undefined ? {} : { 'auth.core': theirs } }
+    const offer = { node_id: 2, expected_node_id: 2, options: { 'auth.core': theirs } }
     const config = await checkConfiguration(machine, settingsOf(offer, machine))
     t.equal(
       config.isCoreAuthChosen ? config.coreAuthMode : 'unset',
@@ -34,26 +33,34 @@ t.test('a newcomer signs clients in as the members do, or the difference is told
 t.test('it is told if the newcomer alone asks for client certificates', async t => {
   const machine = await machineOf({ dir: t.testdir(), address }, { IPAM_HTTP_TLS_CLIENT_CA: '/a' })
   const notes = (options: object): string[] =>
-    signInNotes({ node_id: 2, options: { 'auth.core': 'required', ...options } }, machine)
+    signInNotes(
+      { node_id: 2, expected_node_id: 2, options: { 'auth.core': 'required', ...options } },
+      machine,
+    )
   t.match(notes({}), [/Unlike the members.*http.tls.client_ca/])
   t.same(notes({ 'http.tls.client_ca': '/a' }), [])
 })
 
 t.test('IPAM_NODE passes the rehearsal only if it is the id to come', async t => {
   const dir = t.testdir()
-  const rehearse = async (environment: Record<string, string>, told: object): Promise<void> => {
+  const rehearse = async (
+    environment: Record<string, string>,
+    expected_node_id: number,
+  ): Promise<void> => {
     const machine = await machineOf({ dir, address }, environment)
-    await checkConfiguration(machine, settingsOf({ node_id: null, options: {}, ...told }, machine))
+    await checkConfiguration(
+      machine,
+      settingsOf({ node_id: null, options: {}, expected_node_id }, machine),
+    )
   }
-  await t.resolves(rehearse({ IPAM_NODE: '4' }, { expected_node_id: 4 }))
-  await t.rejects(rehearse({ IPAM_NODE: '1' }, { expected_node_id: 4 }), /IPAM_NODE=1 .* node: 4/)
-  await t.rejects(rehearse({ IPAM_NODE: '1' }, {}), /IPAM_NODE=1 .* Remove it/, 'an older member')
-  await t.resolves(rehearse({}, {}))
+  await t.resolves(rehearse({ IPAM_NODE: '4' }, 4))
+  await t.rejects(rehearse({ IPAM_NODE: '1' }, 4), /IPAM_NODE=1 .* node: 4/)
+  await t.resolves(rehearse({}, 4))
 })
 
 t.test('a newcomer inherits the upgrade hold in a file that it reads', async t => {
   const dir = t.testdir({ 'node.env': 'IPAM_LOG_LEVEL=info' })
-  const offer = { node_id: 2, options: {}, upgrade_hold: true }
+  const offer = { node_id: 2, expected_node_id: 2, options: {}, upgrade_hold: true }
   const byHand = await machineOf({ dir, address }, {})
   t.ok((await checkConfiguration(byHand, settingsOf(offer, byHand))).holdsUpgrade)
   const optedOut = await machineOf({ dir, address }, { IPAM_UPGRADE_HOLD: 'false' })
