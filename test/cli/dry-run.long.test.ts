@@ -11,7 +11,7 @@ import { host } from '../ledger/import-samples.js'
 import { applyRun } from '../support/source-runs.js'
 import { t } from '../support/tap.js'
 import { COMMANDS, PLANNING_COMMANDS, ROUTES, SETUP, SHEET } from './dry-run-cases.js'
-import { startWorld, type World } from './recorded-outputs-world.js'
+import { startWorld, type World } from './dry-run-world.js'
 
 type Schema = { readonly $ref?: string; readonly properties?: object }
 type Operation = {

@@ -1,6 +1,6 @@
 // A dry run ends with the refusal or the warnings of the command itself.
 import { t } from '../support/tap.js'
-import { startWorld } from './recorded-outputs-world.js'
+import { startWorld } from './dry-run-world.js'
 
 const SETUP: readonly string[] = [
   'network add 10.10.0.0/16 --site berlin',

@@ -1,18 +1,14 @@
-// The judge's command lines. They are those of test/fixtures/recorded-outputs.txt, which has one for each command.
+// Runs the lines of command-lines.txt with one build's command line.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { stringify } from 'lossless-json'
-import { readSteps } from '../cli/recorded-outputs-file.js'
 import type { CommandLine, Format } from './command-line.js'
+import { hasOption, readSteps } from './command-lines.js'
 import type { Site } from './site.js'
-import { SPARSE_LINES } from './sparse-rows.js'
 
-/** They would make a real node dial other machines. */
-const CHANGES_MEMBERS = /^cluster (add|replace|remove|keep|promote|demote|transfer) /
 const SHEET = 'network,ip,hostname\n10.50.0.0/24,10.50.0.5,old-1\nfd00:50::/64,fd00:50::5,old-2\n'
 const LISTS = /^(\w+ ){0,2}(list|show|stats|leases|hosts)\b/
 
-/** What a real node can be told of the recording's events. Without the others, both builds refuse some lines. */
 const events: { readonly [event: string]: (site: Site) => Promise<unknown> } = {
   'a client takes a lease': site =>
     site.ask('POST /api/v1/allocations', {
@@ -33,42 +29,43 @@ const events: { readonly [event: string]: (site: Site) => Promise<unknown> } = {
 }
 
 /** Runs every line on an empty node. */
-export async function runRecordedLines(commandLine: CommandLine, format: Format): Promise<void> {
+export async function runAllLines(commandLine: CommandLine, format: Format): Promise<void> {
   const { site } = commandLine
   writeFileSync(join(site.setting.directory, 'plan.csv'), SHEET)
   await site.addUser('manager', 'manager')
   await site.addUser('reader', 'user')
-  /** The revisions that the recording has, and those of the same lines here. */
-  const revisions = new Map<string, string>()
-  for (const step of readSteps()) {
-    const line = step.line.slice(2)
-    if (step.line.startsWith('~')) await events[line]?.(site)
-    if (!step.line.startsWith('$') || CHANGES_MEMBERS.test(line)) continue
-    const hasFormats = step.results.has('csv')
+  const revisionsByName = new Map<string, string>()
+  let lastResult: object | null = null
+  for (const { kind, line } of readSteps()) {
+    if (kind === '~') await happen(line, site)
+    if (kind === '=') revisionsByName.set(line, revisionIn(lastResult))
+    if (kind !== '$') continue
+    const hasFormats = await hasOption(line, '--output')
     if (!hasFormats && format === 'csv') continue
     // It waits until the index has caught up, which the command line does not.
     if (line.startsWith('search')) await site.send('admin', 'GET /api/v1/search?q=web')
-    const typed = line.replace(/(?<=^undo |^watch --from )\d+/, old => revisions.get(old) ?? '1')
-    const result = await commandLine.ask(line, hasFormats ? format : null, typed)
-    const recorded = revisionIn(step.results.get('json')?.out)
-    if (!revisions.has(recorded)) revisions.set(recorded, revisionIn(stringify(result)))
+    const typed = line.replace(/\S+/g, word => revisionsByName.get(word) ?? word)
+    lastResult = await commandLine.ask(line, hasFormats ? format : null, typed)
   }
 }
 
-function revisionIn(json = ''): string {
-  return /"revision":"?(\d+)/.exec(json)?.[1] ?? '1'
+async function happen(event: string, site: Site): Promise<void> {
+  const run = events[event]
+  if (run === undefined) throw new Error(`There is no event "${event}".`)
+  await run(site)
 }
 
-/**
- * Runs the lines that only list, on a full node. The columns of a CSV follow from its rows, so the allocations come in
- * several orders.
- */
+function revisionIn(result: object | null): string {
+  const json = stringify(result) ?? ''
+  const revision = /"revision":"?(\d+)/.exec(json)?.[1]
+  if (revision === undefined) throw new Error(`There is no revision in ${json}.`)
+  return revision
+}
+
+/** Runs the lines that only list, on a full node. */
 export async function runListingLines(commandLine: CommandLine): Promise<void> {
-  const recorded = readSteps()
-    .filter(({ results }) => results.has('csv'))
-    .map(({ line }) => line.slice(2))
-    .filter(line => LISTS.test(line))
+  const listing = readSteps().filter(({ kind, line }) => kind === '$' && LISTS.test(line))
   const sorted = ['ip', '-ip', 'hostname', '-hostname'].map(key => `list --all --sort ${key}`)
-  for (const line of new Set([...recorded, ...sorted, ...SPARSE_LINES]))
+  for (const line of new Set([...listing.map(({ line }) => line), ...sorted]))
     await commandLine.ask(line, 'csv')
 }

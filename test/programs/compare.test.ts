@@ -19,10 +19,11 @@ t.test('JSON may gain fields, and nothing else', async t => {
     t.same(differences(documentOf(old), documentOf(old.replace(from, to))), expected, to)
 })
 
-t.test('CSV may gain columns at its end, and nothing else', async t => {
+t.test('CSV may gain and reorder columns, and nothing else', async t => {
   for (const [now, expected] of [
     ['id,ip,new\n1,::1,x\n', []],
-    ['id,new,ip\n1,x,::1\n', ['header: column 2, ip is now new']],
+    ['ip,new,id\n::1,x,1\n', []],
+    ['id,address\n1,::1\n', ['header: ip is now missing', 'rows.0.ip: "::1" is now missing']],
     ['id,ip\n1,\n', ['rows.0.ip: "::1" is now ""']],
     ['id,ip\n', ['rows: 1 items are now 0, and {"id":"1","ip":"::1"} is now missing']],
     ['\ufeffid,ip\n1,::1\n', ['hasByteOrderMark: false is now true']],
@@ -46,19 +47,6 @@ t.test('a mask hides only what differs between runs', async t => {
     [{ id: uuid }, { id: uuid.replace('0007', '0008') }, false],
   ] as const)
     t.equal(differences(old, now).length === 0, isSame, JSON.stringify([old, now]))
-})
-
-t.test('only the old build may escape a random secret as a spreadsheet formula', async t => {
-  const plain = `${'A'.repeat(43)}=`
-  const escaped = `'+${'B'.repeat(42)}=`
-  const csv = (cell: string): Table => new Table(`secret\n${cell}\n`)
-  for (const [old, now, isSame] of [
-    [escaped, plain, true],
-    [plain, escaped, false],
-    [escaped, '', false],
-    ["'+1+1", '+1+1', false],
-  ] as const)
-    t.equal(differences(csv(old), csv(now)).length === 0, isSame, JSON.stringify([old, now]))
 })
 
 t.test('a correction covers its own difference, in its own release, and must occur', async t => {

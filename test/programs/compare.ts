@@ -1,4 +1,4 @@
-// Says what a program that read one result would miss in another. Only new fields and new last columns are allowed.
+// Says what a program that read one result would miss in another. Only new fields and new columns are allowed.
 import { isLosslessNumber, stringify } from 'lossless-json'
 import { isSameText, isVarying } from './masks.js'
 import { type Row, Table } from './output.js'
@@ -36,11 +36,11 @@ function listDifferences(old: readonly unknown[], now: readonly unknown[], path:
 }
 
 function tableDifferences(old: Table, now: Table, path: string): string[] {
-  const moved = old.header.findIndex((name, at) => name !== now.header[at])
-  const found = differences({ ...old, header: null }, { ...now, header: null }, path)
-  if (moved < 0) return found
-  const names = `${old.header[moved]} is now ${now.header[moved]}`
-  return [`${inside(path, 'header')}: column ${moved + 1}, ${names}`, ...found]
+  const lost = old.header.filter(name => !now.header.includes(name))
+  return [
+    ...lost.map(name => `${inside(path, 'header')}: ${name} is now missing`),
+    ...differences({ ...old, header: null }, { ...now, header: null }, path),
+  ]
 }
 
 function inside(path: string, name: string | number): string {

@@ -1,7 +1,6 @@
 // Feeds a node the exports of both builds: whole, and with cells left empty.
-import { rowsOf } from '../cli/recorded-outputs-compare.js'
 import { until } from '../system/until.js'
-import { type Row, Table } from './output.js'
+import { type Row, rowsOf, Table } from './output.js'
 import type { Site } from './site.js'
 
 export type Exports = { readonly [Format in 'csv' | 'json' | 'xlsx']: Buffer }

@@ -8,7 +8,6 @@ import { fillFeatures } from '../system/upgrade-features.js'
 import { askFields } from './field-steps.js'
 import { askExamples, askOtherWrites, askReads, operationsOf } from './operations.js'
 import type { Site } from './site.js'
-import { addSparseRows } from './sparse-rows.js'
 import { withServer } from './with-server.js'
 
 /** The old build's OpenAPI documents: ours, and NetBox's. */
@@ -25,7 +24,6 @@ export async function fill(site: Site, document: OpenApiDocument): Promise<void>
   await askNetboxWrites(site)
   await askWritesOfOtherShapes(site)
   await askUpgradePlan(site)
-  await addSparseRows(site)
 }
 
 export async function read(site: Site, documents: Documents): Promise<void> {

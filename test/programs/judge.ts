@@ -6,7 +6,7 @@ import type { OpenApiDocument } from '../../src/http/operations/openapi.js'
 import { shiftedClockArgs } from '../system/shifted-clock.js'
 import { callClient } from './client-steps.js'
 import { CommandLine, type Format } from './command-line.js'
-import { runListingLines, runRecordedLines } from './command-steps.js'
+import { runAllLines, runListingLines } from './command-steps.js'
 import { corrections } from './corrections.js'
 import { feedExports, noteState, readExports } from './exchange.js'
 import { fill, read, takeApart } from './http-steps.js'
@@ -135,7 +135,7 @@ function routesOf(documents: readonly OpenApiDocument[]): string[] {
 async function judgeTools(builds: Builds, visit: Visit, format: Format): Promise<Part> {
   const run = (program: string, node: string, transcript: Transcript) =>
     visit(node, transcript, async site => {
-      await CommandLine.with({ program, site, transcript }, each => runRecordedLines(each, format))
+      await CommandLine.with({ program, site, transcript }, each => runAllLines(each, format))
       if (format === 'csv') await callClient(site, program)
       await noteState(site, `the lines with -o ${format}`)
       return transcript

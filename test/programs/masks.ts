@@ -13,7 +13,7 @@ const VARYING_FIELDS = [
   // The machine's figures.
   /(uptime|response_time(_ms)?|memory_usage|cpu_usage|disk_\w+_bytes|disk_slow|fsync_ms|log_wait_ms)$/,
   // The build, and the sizes of its files.
-  /(\b|_)(version|commit|commandVersion|program|bytes|stateBytes|headerBytes)$/,
+  /(\b|_)(version|commit|commandVersion|program|bytes(Before|After)?|stateBytes|headerBytes)$/,
   /ipam version .*\| out\.(rows\.0\.)?server$/,
 ]
 
@@ -39,12 +39,6 @@ const VARYING_TEXTS: readonly (readonly [RegExp, string])[] = [
   [/\b(revision( is)?|change was found at) \d+/gi, 'REVISION'],
 ]
 
-/**
- * In 1.4.0, one generated TSIG secret in 64 begins with a plus sign, which CSV output escapes with an apostrophe.
- * This cannot be listed in corrections.ts, because a listed correction must occur in every run.
- */
-const APOSTROPHE_BEFORE_SECRET = /^'(?=\+[\w+/]{42}=$)/
-
 const TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)?/g
 /** Longer than the judge takes, and shorter than the hour by which a wrong expiry would differ. */
 const SAME_TIME_MS = 50 * 60_000
@@ -60,8 +54,7 @@ export function masked(text: string): string {
 /** Times must have the same notation, and be close. */
 export function isSameText(old: string, now: string): boolean {
   if (old === now) return true
-  const oldUnescaped = old.replace(APOSTROPHE_BEFORE_SECRET, '')
-  if (withoutTimes(masked(oldUnescaped)) !== withoutTimes(masked(now))) return false
+  if (withoutTimes(masked(old)) !== withoutTimes(masked(now))) return false
   const timesNow = timesIn(now)
   return timesIn(old).every((ms, at) => Math.abs(ms - Number(timesNow[at])) < SAME_TIME_MS)
 }

@@ -1,10 +1,10 @@
 // Reads an answer or a command's output as a program would: as JSON, as CSV, or as lines.
+import { parse as parseCsv } from 'csv-parse/sync'
 import { parse } from 'lossless-json'
-import { rowsOf } from '../cli/recorded-outputs-compare.js'
 
 export type Row = { readonly [column: string]: unknown }
 
-/** A CSV file. Programs may find its columns by position. */
+/** A CSV file. Programs find its columns by their names in the header. */
 export class Table {
   readonly header: readonly string[]
   readonly rows: readonly Row[]
@@ -20,6 +20,10 @@ export class Table {
     this.hasByteOrderMark = csv.startsWith('\ufeff')
     this.lineEnd = /\r?\n/.exec(csv)?.[0] ?? ''
   }
+}
+
+export function rowsOf(csv: string): string[][] {
+  return parseCsv(csv, { bom: true, relax_column_count: true })
 }
 
 /** JSON in a cell may gain fields, too. */

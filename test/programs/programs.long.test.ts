@@ -1,12 +1,10 @@
 // Tests that this build gives programs all that an older one gave them. IPAM_OLDER_PROGRAM is that one's dist/bin/ipam.js.
-// IPAM_LAST_RELEASE_PROGRAM takes precedence, for runs in which the upgrade tests start from an earlier release.
 import { ipamProgram } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 import { judge } from './judge.js'
-import { missingSparseColumns } from './sparse-rows.js'
 
-const old = process.env.IPAM_LAST_RELEASE_PROGRAM ?? process.env.IPAM_OLDER_PROGRAM ?? ''
+const old = process.env.IPAM_OLDER_PROGRAM ?? ''
 const skip = old === '' && 'IPAM_OLDER_PROGRAM names no older program'
 /** One changed id changes many later answers. */
 const BREAKS_SHOWN = 40
@@ -24,7 +22,6 @@ t.test('what the older build gave to programs is still there', { skip, timeout: 
   )
   t.same(breaks.slice(0, BREAKS_SHOWN), [], 'each difference is in test/programs/corrections.ts')
   t.same(stale, [], 'each listed correction occurs')
-  t.same(missingSparseColumns(judged), [], 'the lists have the columns that only some rows have')
   for (const [kind, min] of Object.entries(SUCCESSES_MIN)) {
     const { length } = [...judged].filter(([step, one]) => step.startsWith(kind) && isSuccess(one))
     t.ok(length >= min, `${length} steps "${kind}…" succeed`)

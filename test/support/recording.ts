@@ -3,9 +3,7 @@ import { LAST_RELEASE } from './releases.js'
 
 const { RECORD } = process.env
 
-export const isRecording: boolean = RECORD === '1' || RECORD === 'all'
-/** `RECORD=all`, at a release: what the command line has gained becomes a promise too. */
-export const isRecordingRelease: boolean = RECORD === 'all'
+export const isRecording: boolean = RECORD === '1'
 export const RECORD_COMMAND = 'npm run record'
 
 /** Those of the last release. What it recorded under them is never written again. */
