@@ -1,4 +1,4 @@
-// npm test runs the quick tier. `npm test -- ledger` runs every tier of one folder. CONTRIBUTING.md has the options.
+// npm test runs the quick tier. `npm test -- ledger` runs every tier of one folder. docs/design/testing.md has the options.
 import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
 import { chooseFiles, findTestFiles, planRounds, shardOf } from './plan.js'
