@@ -1,6 +1,6 @@
 // Commands that delete or reshape show what they would do, and ask on a terminal. Scripts are never asked.
 import type { Command } from 'commander'
-import { type Api, type ApiRequest, type Client, RefusedError } from '../client/index.js'
+import { type ApiRequest, type Client, RefusedError } from '../client/index.js'
 import { escapeControls } from '../lib/index.js'
 import { isUnknownParameter } from './api.js'
 import type { ProcessIo } from './context.js'
@@ -53,7 +53,7 @@ export async function mayGoOn(
     for (const { message } of warnings) output.warnings.print(message)
   }
   if (dryRun) {
-    const result = withWarnings({ dry_run: true, ...answer }, warnings, output)
+    const result = { dry_run: true, ...answer, ...(warnings.length > 0 && { warnings }) }
     await show(output, result, () => `${text}\nNothing was changed.`)
     printWarnings()
     return false
@@ -71,19 +71,6 @@ function whyNoPreview(error: unknown): string | null {
     return 'This server is too old to show what would happen.'
   const hasNoRoom = error instanceof RefusedError && error.reason === 'no-room-for-dry-run'
   return hasNoRoom ? 'This node has too little disk space to show what would happen.' : null
-}
-
-/** A new column would shift those that scripts read from CSV, so that format has warnings only where it had them. */
-function withWarnings(
-  result: object,
-  warnings: readonly Api.Warning[],
-  { format }: Output,
-): object {
-  if (warnings.length === 0) return result
-  if (format !== 'csv') return { ...result, warnings }
-  const isNetworkChange = 'adopted' in result && !('contents' in result)
-  const { warnings: _, ...others } = result as { readonly warnings?: unknown }
-  return isNetworkChange ? result : others
 }
 
 /** Checks each request against the current state, as if it were the only one. */

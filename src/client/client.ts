@@ -297,7 +297,7 @@ async function parseLossless(text: string): Promise<unknown> {
   return parse(text, withoutExactTexts, { parseNumber: exactNumber })
 }
 
-/** `size_exact` is for parsers that round `size`. Beside a bigint it would only repeat it, and move columns of CSV. */
+/** `size_exact` is for parsers that round `size`. Beside a bigint it would only repeat it. */
 function withoutExactTexts(_key: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value
   const fields = value as { [name: string]: unknown }

@@ -51,6 +51,7 @@ t.test('previews', async t => {
       const before = await stateOf()
       const preview = await run(`${line} --dry-run`)
       const { warnings } = JSON.parse((await run(`${line} --dry-run --json`)).out)
+      t.match((await run(`${line} --dry-run -o csv`)).out, expected, `${line} as CSV`)
       t.same(await stateOf(), before, `${line} writes nothing`)
       const done = await run(`${line} --yes`)
       t.match(preview, { code: 0, err: expected }, line)

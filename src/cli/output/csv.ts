@@ -3,7 +3,6 @@ import { type Options, stringify } from 'csv-stringify/sync'
 import { stringify as stringifyJson } from 'lossless-json'
 import { escapeControls } from '../../lib/index.js'
 import { chooseColumns } from './columns.js'
-import { headerOf } from './csv-order.js'
 import type { ColumnChoice } from './output.js'
 
 type Row = { readonly [field: string]: unknown }
@@ -39,7 +38,7 @@ export function csvOf(answers: readonly object[], choice: ColumnChoice | null): 
   const rows = (answers as readonly Row[]).map(withFigures)
   const header =
     choice === null
-      ? headerOf(answers as readonly Row[], rows)
+      ? [...new Set([...answers, ...rows].flatMap(Object.keys))]
       : chooseColumns(choice, rows).map(({ title }) => title)
   const cells = rows.map(row => header.map(field => row[field]))
   const text = header.length === 0 ? '\n' : stringify([header, ...cells], CELL_OPTIONS)

@@ -85,39 +85,12 @@ t.test('a watched change cannot become a formula in a spreadsheet', async t => {
   t.equal(csvLine(['7', '=a "b"', '@anna', '']), `"7","'=a ""b""","'@anna",""\n`)
 })
 
-t.test('what 1.3.0 added to a row moves no older column of a later row', async t => {
-  const harness = await startHarness(t, {}, '10.0.0.0/24')
-  const cli = async (line: string) => {
-    const { code, out, err } = await ipam(line.split(' '), { IPAM_SERVER: harness.url })
-    t.equal(code, 0, `${line} ${err}`)
-    return out
-  }
-  const header = async (line: string) => (await cli(`${line} -o csv`)).split('\n')[0]
-  await harness.call('POST', '/api/v1/ip-pools', {
-    name: 'links',
-    pool_type: 'ipv4',
-    cidr: '10.9.0.0/24',
-  })
-  await harness.call('POST', '/api/v1/ip-pools/links/allocate', {
-    prefix_length: 30,
-    allocated_to: 'r1',
-  })
-  t.match(await header('list'), /,revision,assigned_to$/)
-  await cli('allocate -n net-1 -H web --mac 02:00:00:00:00:01')
-  const older = 'revision,mac_address,device_type,location,assigned_to,custom_fields'
-  t.match(await header('list'), new RegExp(`,${older}$`))
-  await cli('move 10.0.0.1 --ip 10.0.0.9')
-  await cli('allocate -n net-1 --holder job')
-  t.match(await header('list'), new RegExp(`,${older},holders,moved_from$`))
-  t.match(
-    await header('zone add a.test --networks 10.0.0.0/24 --reverse'),
-    /,revision,reverse_zones,ns_ttl,left_out_records$/,
-  )
-  await cli('record add a.test zz TXT hello')
-  t.equal(
-    await header('record list a.test --all --sort name'),
-    'name,type,data,allocation_id,ip,network_id,id,zone,created_at,ttl,strings,revision,chosen_by_client',
-  )
+t.test('CSV has a column for each field of any row, and then one for each figure', async t => {
+  const rows = [
+    { id: 1, fullness: { size: 4, percent: 25 } },
+    { id: 2, site: 'ulm' },
+  ]
+  t.equal(csvOf(rows, null), 'id,fullness,site,fullness_size\n1,25,,4\n2,,ulm,\n')
 })
 
 t.test('no control character reaches the terminal, however deep it lies', async t => {

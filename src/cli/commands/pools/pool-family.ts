@@ -1,7 +1,7 @@
 // Subcommands shared by all kinds of pool: create, list, show, delete, allocate, release. A PoolFamily supplies the API
 // path, the arguments and the output columns.
 
-import { type Argument, Command, Option } from 'commander'
+import { type Argument, Command } from 'commander'
 import type { Client } from '../../../client/index.js'
 import { type ConfirmOptions, canAsk, checkOf, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
@@ -155,11 +155,10 @@ function addAllocate<Pool, Item>(
   withHolderOption(command)
     .option('-d, --description <text>')
     .option('--owner <whom>', 'owner, such as a person or a team')
-    .addOption(new Option('--for <whom>', 'the same as --owner').conflicts('owner').hideHelp())
   command.action(async (name: string, ...args: unknown[]) => {
     const { client, output } = contextOf(command, io)
-    type Options = HolderOptions & { description?: string; owner?: string; for?: string }
-    const { description, for: whom, owner = whom, holder } = command.opts<Options>()
+    type Options = HolderOptions & { description?: string; owner?: string }
+    const { description, owner, holder } = command.opts<Options>()
     const body = { ...bodyOf(args), description, allocated_to: owner, holder }
     const path = `${pathOf(family, name)}/allocate`
     const answer = await take<Item>(client, { path, body }, io)

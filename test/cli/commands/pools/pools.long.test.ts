@@ -59,7 +59,7 @@ t.test('route targets, VLAN ids and AS numbers', async t => {
   })
   t.match(await cli('rtrd', 'create', 'rds', 'rd', '10.0.0.1', '1', '9'), { out: /10\.0\.0\.1:/ })
   t.match(await cli('rtrd', 'create', 'long', 'rd', '4200000000', '1', '9'), { code: 0 })
-  t.match(await cli('rtrd', 'allocate', 'rts', '--for', 'acme'), {
+  t.match(await cli('rtrd', 'allocate', 'rts', '--owner', 'acme'), {
     code: 0,
     out: '65000:1000 allocated from rts.\n',
   })
