@@ -1,22 +1,20 @@
 // Retries a membership change until a node accepts it, then polls until it is complete. Survives lost responses, leader
 // changes and departing nodes.
+
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { Api } from '../client/index.js'
 import { type ApiRequest, type Client, RefusedError, UnreachableError } from '../client/index.js'
-import type { ClusterStatusAnswer } from './api.js'
 import { CommandError, exitCodes } from './errors.js'
-import { failIfNonVotersUnsupported } from './non-voter-support.js'
 
 export type MemberChange = {
   readonly request: ApiRequest
   /** Whether a node's status shows that the change was accepted. */
-  readonly isAccepted: (status: ClusterStatusAnswer) => boolean
+  readonly isAccepted: (status: Api.ClusterStatus) => boolean
   /** A short progress message, or null when done. */
-  readonly progress: (status: ClusterStatusAnswer) => string | null
+  readonly progress: (status: Api.ClusterStatus) => string | null
   /** The node being removed. If that node itself reports that it was removed, the change is complete. */
   readonly removedNodeId: number | null
-  /** Whether the request needs a cluster that supports non-voting nodes. */
-  readonly needsNonVoters?: boolean
 }
 
 export type WaitOptions = {
@@ -56,7 +54,7 @@ export async function awaitMemberChange(
   client: Client,
   change: MemberChange,
   options: WaitOptions,
-): Promise<ClusterStatusAnswer | null> {
+): Promise<Api.ClusterStatus | null> {
   const { timeoutMs, onProgress } = options
   const watch = new ChangeWatch(client, change, options.wait)
   const deadlineMs = timeoutMs === null ? Number.POSITIVE_INFINITY : performance.now() + timeoutMs
@@ -83,7 +81,7 @@ class ChangeWatch {
   readonly #wait: boolean
   readonly #request: ApiRequest
   isAccepted = false
-  lastStatus: ClusterStatusAnswer | null = null
+  lastStatus: Api.ClusterStatus | null = null
   /** An earlier request may have arrived, although its answer was lost. */
   #mayHaveArrived = false
   /** Whether any node has ever responded. Until then, an unreachable server is a fatal error, unless it is only slow. */
@@ -125,7 +123,6 @@ class ChangeWatch {
       this.#markAccepted(revision)
       return null
     } catch (error) {
-      if (this.#change.needsNonVoters) failIfNonVotersUnsupported(error)
       if (error instanceof RefusedError && error.status < 500 && this.#mayHaveArrived) {
         // An earlier request whose answer was lost may be the reason for the refusal.
         const status = await this.#client.call(STATUS_REQUEST)
@@ -139,12 +136,12 @@ class ChangeWatch {
     }
   }
 
-  #progressOf(status: ClusterStatusAnswer, problem: string | null): string | null {
+  #progressOf(status: Api.ClusterStatus, problem: string | null): string | null {
     const { node_id, applied_index, removed } = status
     this.lastStatus = status
     this.#hasResponse = true
-    if (removed === true && node_id === this.#change.removedNodeId) return null
-    if (removed === true) {
+    if (removed && node_id === this.#change.removedNodeId) return null
+    if (removed) {
       const message = `node ${node_id} was removed from the cluster and does not know about the change`
       if (!this.#client.rotateServer())
         throw new RefusedError(410, `${message}; name another --server`)

@@ -1,9 +1,9 @@
 // Follows the cluster's changes live, with no gaps or duplicates across reconnects.
+
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { Api } from '../client/index.js'
 import { type Client, RefusedError, type Stream, UnreachableError } from '../client/index.js'
 import { escapeControls } from '../lib/index.js'
-import { isUnknownParameter, type WatchEvent } from './api.js'
-import { CommandError, exitCodes } from './errors.js'
 
 /** `from` a revision, or `after` an event id. Empty means from now on. */
 type Position = { readonly from?: number | undefined; readonly after?: string | undefined }
@@ -33,12 +33,11 @@ const IDLE_TIMEOUT_MS = 60_000
 const NODE_FAULTS: ReadonlySet<string> = new Set(['history-damaged', 'internal'])
 /** More than one try even with a single server, which may be a load balancer. */
 const NODE_FAULTS_MAX = 5
-const TOO_OLD = 'the node runs a release that cannot send security events; upgrade it'
 
 /** Streams every change from a given position. */
 export class ChangeStream {
   readonly #client: Client
-  readonly #onEvent: (event: WatchEvent) => Promise<void>
+  readonly #onEvent: (event: Api.WatchEvent) => Promise<void>
   readonly #options: StreamOptions
   /** Where the next connection resumes. */
   #position: Position
@@ -49,7 +48,7 @@ export class ChangeStream {
   constructor(
     client: Client,
     options: StreamOptions,
-    onEvent: (event: WatchEvent) => Promise<void>,
+    onEvent: (event: Api.WatchEvent) => Promise<void>,
   ) {
     this.#client = client
     this.#onEvent = onEvent
@@ -58,28 +57,22 @@ export class ChangeStream {
     this.#position = after === undefined ? { from } : { after }
   }
 
-  /** Runs forever. @param onDisconnect called before each reconnect @throws RefusedError, CommandError if retrying is pointless */
-  async follow(onDisconnect: (cause: string) => void): Promise<never> {
-    const triedServers = new Set<string>()
+  /** Runs forever. @param onDisconnect called before each reconnect @throws RefusedError, UnreachableError if retrying is pointless */
+  async follow(onDisconnect: () => void): Promise<never> {
     for (;;) {
-      const cause = await this.#readStream()
-      triedServers.add(this.#client.server)
+      await this.#readStream()
       this.#client.rotateServer()
-      // Once the stream has begun, it outlasts old nodes, because the node that served it may only be restarting.
-      const isHopeless = !this.#wasConnected && triedServers.has(this.#client.server)
-      if (isHopeless) throw new CommandError(cause, exitCodes.refused)
-      onDisconnect(cause)
+      onDisconnect()
       await sleep(RECONNECT_MS)
     }
   }
 
-  /** @returns why the stream must be opened again */
-  async #readStream(): Promise<string> {
+  /** Returns when the stream must be opened again. */
+  async #readStream(): Promise<void> {
     const idleAbort = new AbortController()
     const timer = setTimeout(() => idleAbort.abort(), IDLE_TIMEOUT_MS)
     try {
-      // Older nodes refuse the parameter even if it is false.
-      const query = { ...this.#position, security: this.#options.security || undefined }
+      const query = { ...this.#position, security: this.#options.security }
       const request = { method: 'GET', path: '/api/v1/watch', query } as const
       const stream = await this.#client.open(request, idleAbort.signal)
       this.#onConnected(stream)
@@ -88,13 +81,11 @@ export class ChangeStream {
         await this.#handleEvents(events)
       }
     } catch (error) {
-      if (isUnknownParameter(error, 'security')) return TOO_OLD
       const canRetry = error instanceof UnreachableError || isTransient(error)
       if (!this.#wasConnected || !canRetry || this.#nodeFaults >= NODE_FAULTS_MAX) throw error
     } finally {
       clearTimeout(timer)
     }
-    return 'connection lost'
   }
 
   /** Records the starting revision, so that a disconnect before the first event loses no changes. */
@@ -121,7 +112,7 @@ export class ChangeStream {
     if (id !== null) this.#position = { after: id }
     if (data === '') return
     this.#nodeFaults = 0
-    return this.#onEvent(JSON.parse(data) as WatchEvent)
+    return this.#onEvent(JSON.parse(data) as Api.WatchEvent)
   }
 
   /** @throws RefusedError, unless the node is only shutting down; 503 if another node may do better */

@@ -2,7 +2,6 @@
 import type { Command } from 'commander'
 import { type ApiRequest, type Client, RefusedError } from '../client/index.js'
 import { escapeControls } from '../lib/index.js'
-import { isUnknownParameter } from './api.js'
 import type { ProcessIo } from './context.js'
 import { CommandError, exitCodes } from './errors.js'
 import { type Output, show } from './output/output.js'
@@ -67,8 +66,6 @@ export async function mayGoOn(
 
 /** A missing preview must not keep a person from making the change. @returns null for any other error */
 function whyNoPreview(error: unknown): string | null {
-  if (isUnknownParameter(error, 'dry_run'))
-    return 'This server is too old to show what would happen.'
   const hasNoRoom = error instanceof RefusedError && error.reason === 'no-room-for-dry-run'
   return hasNoRoom ? 'This node has too little disk space to show what would happen.' : null
 }

@@ -1,7 +1,6 @@
 // Finds the address that a host name stands for. A name with several addresses is refused, never guessed.
 import { type Api, type Client, RefusedError } from '../client/index.js'
 import { foldCase } from '../lib/index.js'
-import { isUnknownPath } from './api.js'
 import { formatCell } from './output/output.js'
 import { type Family, familyOf } from './parse.js'
 
@@ -103,15 +102,10 @@ function differenceOf(one: Api.Allocation, other: Api.Allocation): string | null
   return null
 }
 
-/** The same host's address of the other family. An older server knows of none. @throws RefusedError */
+/** The same host's address of the other family. @throws RefusedError */
 export async function readOtherAddress(client: Client, id: string): Promise<Api.Allocation | null> {
-  try {
-    const path = '/api/v1/allocations/{id}/other-family'
-    return (await client.call({ method: 'GET', path, params: { id } }))[0] ?? null
-  } catch (error) {
-    if (isUnknownPath(error)) return null
-    throw error
-  }
+  const path = '/api/v1/allocations/{id}/other-family'
+  return (await client.call({ method: 'GET', path, params: { id } }))[0] ?? null
 }
 
 /** @throws RefusedError */

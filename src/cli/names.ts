@@ -3,10 +3,10 @@
 import { isIP } from 'node:net'
 import type { Api } from '../client/index.js'
 import { type Client, RefusedError } from '../client/index.js'
-import { nullIfUnsupported } from './api.js'
 import { findHost, type HostFilter, isHostName } from './host-names.js'
 import { formatCell } from './output/output.js'
 import { addressSpan } from './parse.js'
+import { nullIfValueRefused } from './refusal-kinds.js'
 
 /** @param name `net-1` or `10.0.0.0/24` @param vrf undefined = any VRF @throws RefusedError */
 export async function resolveNetworkId(
@@ -201,11 +201,10 @@ export async function rangesMatching(
   if (/^range-\d+$/.test(name))
     return [await client.call({ method: 'GET', path: '/api/v1/ranges/{id}', params: { id: name } })]
   const { first, last } = addressSpan(name)
-  const candidates =
-    scope.network === undefined
-      ? await rangesCalled(client, name, scope).catch(nullIfUnsupported)
-      : null
-  return (candidates ?? (await findRanges(client, scope))).filter(
+  const candidates = await (scope.network === undefined
+    ? rangesCalled(client, name, scope)
+    : findRanges(client, scope))
+  return candidates.filter(
     range =>
       range.name === name ||
       (isSameAddress(range.first, first) && isSameAddress(range.last, last ?? range.last)),
@@ -234,8 +233,11 @@ export function onlyRange(
 /** The ranges that have the text as their name, or contain its first address. */
 async function rangesCalled(client: Client, name: string, { vrf }: Scope): Promise<Api.Range[]> {
   const { first: ip } = addressSpan(name)
-  const named = await client.fetchAllPages('/api/v1/ranges', { vrf, name })
-  const around = isIP(ip) ? await client.fetchAllPages('/api/v1/ranges', { vrf, ip }) : []
+  const read = async (filter: { readonly name: string } | { readonly ip: string }) =>
+    (await client.fetchAllPages('/api/v1/ranges', { vrf, ...filter }).catch(nullIfValueRefused)) ??
+    []
+  const named = await read({ name })
+  const around = isIP(ip) ? await read({ ip }) : []
   return [...named, ...around.filter(range => range.name !== name)]
 }
 

@@ -1,8 +1,8 @@
 // Finds the network in which an address, or a network that is yet to be made, lies.
 import { BlockList } from 'node:net'
 import type { Api, Client } from '../client/index.js'
-import { nullIfUnsupported } from './api.js'
 import { familyOf } from './parse.js'
+import { nullIfValueRefused } from './refusal-kinds.js'
 
 /** @param inner an address or a CIDR */
 export function cidrHolds(cidr: string, inner: string): boolean {
@@ -14,19 +14,16 @@ export function cidrHolds(cidr: string, inner: string): boolean {
   return Number(length) <= Number(innerLength) && block.check(address, family)
 }
 
-/** The innermost one. An older server has to send its whole tree. */
+/** The innermost one. Text that is no address or CIDR lies in none. */
 export async function readNetworkAround(
   client: Client,
   vrf: string,
   inner: string,
-): Promise<Api.Network | Api.NetworkInTree | undefined> {
+): Promise<Api.Network | undefined> {
   const query = { vrf, contains: inner.trim() }
   const around = await client
     .call({ method: 'GET', path: '/api/v1/networks', query })
-    .catch(nullIfUnsupported)
+    .catch(nullIfValueRefused)
   const lengthOf = ({ cidr }: Api.Network): number => Number(cidr.split('/')[1])
-  const outermostFirst =
-    around?.toSorted((a, b) => lengthOf(a) - lengthOf(b)) ??
-    (await client.call({ method: 'GET', path: '/api/v1/networks/tree', query: { vrf } }))
-  return outermostFirst.findLast(({ cidr }) => cidrHolds(cidr, inner))
+  return around?.toSorted((a, b) => lengthOf(a) - lengthOf(b)).at(-1)
 }

@@ -1,6 +1,7 @@
 // The `ipam` program: it runs one command line, and maps errors to exit codes.
 import { Command, CommanderError, Help, type Option } from 'commander'
 import { type Client, RefusedError, UnreachableError } from '../client/index.js'
+import { escapeControls, softwareVersion } from '../lib/index.js'
 import { ALIASES, spellingsOf, withAliases } from './aliases.js'
 import {
   accountCommands,
@@ -22,6 +23,7 @@ import {
 import { headingOf, inHelpOrder } from './help-groups.js'
 import { warnOfIgnoredOptions } from './ignored-options.js'
 import { paintFor } from './output/terminal.js'
+import { isUnknownRequest } from './refusal-kinds.js'
 
 const MANUAL_HELP =
   '\nEach node serves the manual at /manual/, on the same port as the web console.'
@@ -87,8 +89,21 @@ export async function runProgram(
   } catch (error) {
     const exitCode = reportError(error, io)
     if (client !== undefined && seemsMissing(error)) io.stderr(await confinementNote(client))
+    if (client !== undefined && isUnknownRequest(error)) io.stderr(await olderServerNote(client))
     return exitCode
   }
+}
+
+/**
+ * A wrong URL or an empty name also leads to an unknown path, so the server is asked for its version.
+ * @returns a line for standard error, or '' unless the server is older than this program
+ */
+async function olderServerNote(client: Client): Promise<string> {
+  const answer = await client.call({ method: 'GET', path: '/version' }).catch(() => null)
+  const version = String(answer?.version ?? softwareVersion)
+  const isOlder = version.localeCompare(softwareVersion, 'en', { numeric: true }) < 0
+  if (!isOlder) return ''
+  return `The server (${escapeControls(version)}) is older than this program (${softwareVersion}), and may not support this command or one of its options. Upgrade the server, or use the program of its release.\n`
 }
 
 /** Builds the command tree. Only `loaded` entries get their options and subcommands; the rest are stubs. */

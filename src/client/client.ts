@@ -129,13 +129,11 @@ export class Client {
 
   /**
    * Asks whether a write would succeed, and changes nothing.
-   * @returns its warnings; null if the server cannot tell, because it is too old or the request has no dry run
+   * @returns its warnings; null if the request has no dry run
    * @throws RefusedError, as the real request would
    */
   async check(request: ApiRequest): Promise<readonly Api.Warning[] | null> {
     try {
-      // The probe comes first, so that an older server is sent nothing but reads.
-      await this.callWithHeaders({ method: 'GET', path: `${DRY_RUN_PREFIX}/livez` })
       const path = `${DRY_RUN_PREFIX}${request.path}`
       const { answer } = await this.callWithHeaders<Pick<Api.DryRun, 'warnings'>>({
         ...request,
@@ -144,9 +142,7 @@ export class Client {
       return answer.warnings ?? []
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error
-      const isProbe = error.path === `${DRY_RUN_PREFIX}/livez`
-      const isUnknown = error.reason === 'no-such-path' || error.reason === 'no-dry-run'
-      if (isUnknown || (isProbe && error.status < 500)) return null
+      if (error.reason === 'no-dry-run') return null
       throw new RefusedError(error.status, error.message, request.path, error.body, error.reason)
     }
   }

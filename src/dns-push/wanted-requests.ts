@@ -69,10 +69,6 @@ function explain(error: unknown): unknown {
   if (error instanceof SyntaxError) return malformedError()
   if (!(error instanceof RefusedError)) return error
   const { status, message, path, body, reason } = error
-  if (reason === 'no-such-path')
-    return new DoubtfulNamesError(
-      'a node runs a release that does not mark the names that DHCP clients chose; upgrade every node',
-    )
   if (status !== 403) return error
   const advice = 'pushing needs permission to view each zone and every address that it covers'
   return new RefusedError(status, `${message}; ${advice}`, path, body, reason)

@@ -4,4 +4,4 @@ export { type Neighbour, PING_TIMEOUT_MS, pingEach, readNeighbourTable } from '.
 export { type Report, Reporter } from './reporter.js'
 export { type ScanEvents, type ScanOptions, scan } from './scan.js'
 export { snmpAccessOf } from './snmp-access.js'
-export { isOverlapping, parseTargets, type Target } from './targets.js'
+export { parseTargets, type Target } from './targets.js'

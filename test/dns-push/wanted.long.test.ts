@@ -191,7 +191,7 @@ t.test('a member needs the zone and all its addresses, for as long as it follows
   await t.rejects(names.readAll(signal), { message: /\(403\)/ })
 })
 
-t.test('an older node or a broken answer is detected at any request', async t => {
+t.test('a broken answer is detected at any request', async t => {
   const { harness } = await startZones(t, [host('10.0.0.1', 'web')])
   let remaining = 0
   let bad = { status: 200, body: '' }
@@ -208,9 +208,7 @@ t.test('an older node or a broken answer is detected at any request', async t =>
     servers: [`http://127.0.0.1:${(balancer.address() as AddressInfo).port}`],
   })
   const names = wantedNames(client, { zones: ['corp.example'], leases: false })
-  const unknownPath = await harness.call('GET', '/api/v1/zones/corp.example/unknown')
   for (const [status, body, message] of [
-    [404, unknownPath.text, /release that does not mark/],
     [200, '{"names":[', /not a complete list/],
     [200, '{"names":[]}', /not a complete list/],
   ] as const)

@@ -2,7 +2,6 @@
 // An empty value removes what was there.
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { type Api, type Client, RefusedError } from '../../client/index.js'
-import { isUnknownPath } from '../api.js'
 import { clusterNowMs } from '../cluster-time.js'
 import { UsageError } from '../errors.js'
 import { time } from '../output/times.js'
@@ -84,16 +83,11 @@ export async function hostDetailsOf(client: Client, options: HostOptions) {
   }
 }
 
-/** An older server shows the definitions only to users. Others send text, which it refuses for a field of another type. */
+/** A caller who may not read the definitions sends text, which the server refuses for a field of another type. */
 async function readDefinitions(client: Client, entity: Api.CustomField['entity_type']) {
   const query = { entity_type: entity }
   try {
-    return await client
-      .call({ method: 'GET', path: '/api/v1/custom-fields', query })
-      .catch(async error => {
-        if (!isUnknownPath(error)) throw error
-        return (await client.call({ method: 'GET', path: '/api/custom-fields', query })).data
-      })
+    return await client.call({ method: 'GET', path: '/api/v1/custom-fields', query })
   } catch (error) {
     if (error instanceof RefusedError && [401, 403].includes(error.status)) return []
     throw error

@@ -110,8 +110,6 @@ async function readWarnings(client: Client, request: ApiRequest): Promise<string
     return lines.map(line => `warning: ${line}\n`).join('')
   } catch (error) {
     if (!(error instanceof RefusedError || error instanceof UnreachableError)) throw error
-    // Servers of earlier releases have no warnings.
-    if (error instanceof RefusedError && error.status === 404) return ''
     return `warning: could not ask what the export leaves out: ${error.message}\n`
   }
 }

@@ -1,15 +1,14 @@
 // ipam search: finds addresses, ranges, VLANs, networks and DNS data, as the console's search does.
 
 import { Command } from 'commander'
-import { type Api, type Client, RefusedError } from '../../client/index.js'
+import type { Api } from '../../client/index.js'
 import { contextOf, type ProcessIo, withListOptions } from '../context.js'
 import { type Column, isHumanReadable, showList } from '../output/output.js'
 import { localTime } from '../output/times.js'
 
 /** The server's maximum number of results. */
 const LIMIT = 100
-/** An earlier release refuses the kinds that it does not know, and is then asked for fewer. */
-const KINDS = ['address,range,vlan,network,zone,record,former', 'address,range,vlan,network']
+const KINDS = 'address,range,vlan,network,zone,record,former'
 
 /** In a narrow terminal, `text` columns are truncated first and `optional` ones are dropped. */
 const columns: readonly Column<Api.SearchResult>[] = [
@@ -58,29 +57,14 @@ export function searchCommand(io: ProcessIo): Command {
   return command.action(async (words: string[]) => {
     const { client, output } = contextOf(command, io)
     // Programs expect a VRF in each result, which a VLAN does not have.
-    const kinds = isHumanReadable(output) ? KINDS : []
-    const { answer: rows, link } = await search(client, words.join(' '), kinds)
+    const kinds = isHumanReadable(output) ? KINDS : undefined
+    const { answer: rows, link } = await client.callWithHeaders<Api.SearchResult[]>({
+      method: 'GET',
+      path: '/api/v1/search',
+      query: { q: words.join(' '), limit: LIMIT, kinds },
+    })
     await showList(output, { answer: rows, rows, columns, emptyText: 'Nothing found.' })
     if (link !== '')
       io.stderr(`There are more than these ${rows.length}; add a word to narrow it.\n`)
   })
-}
-
-async function search(
-  client: Client,
-  q: string,
-  [kinds, ...fewer]: readonly string[],
-): Promise<{ answer: Api.SearchResult[]; link: string }> {
-  const query = { q, limit: LIMIT, kinds }
-  try {
-    return await client.callWithHeaders<Api.SearchResult[]>({
-      method: 'GET',
-      path: '/api/v1/search',
-      query,
-    })
-  } catch (error) {
-    const isOfKinds = error instanceof RefusedError && Object(error.body).field === 'kinds'
-    if (isOfKinds && kinds !== undefined) return search(client, q, fewer)
-    throw error
-  }
 }

@@ -2,10 +2,8 @@
 
 import { Command } from 'commander'
 import type { Api } from '../../client/index.js'
-import { isUnknownPath } from '../api.js'
 import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
-import { CommandError, exitCodes } from '../errors.js'
 import { named } from '../named-argument.js'
 import {
   type Column,
@@ -66,7 +64,7 @@ function listCommand(io: ProcessIo): Command {
   )
   return command.action(async () => {
     const { client, output } = contextOf(command, io)
-    const rows = await client.call({ method: 'GET', path: PATH }).catch(explainOldServer)
+    const rows = await client.call({ method: 'GET', path: PATH })
     const emptyText = 'No sites found. To start one: ipam network add CIDR --site NAME'
     await showList(output, { answer: rows, rows, columns: siteColumns, emptyText })
   })
@@ -78,9 +76,7 @@ function showCommand(io: ProcessIo): Command {
     .addArgument(named('<site>', 'sites', 'name or slug of the site').argParser(nonEmpty))
   return command.action(async (name: string) => {
     const { client, output } = contextOf(command, io)
-    const site = await client
-      .call({ method: 'GET', path: `${PATH}/{name}`, params: { name } })
-      .catch(explainOldServer)
+    const site = await client.call({ method: 'GET', path: `${PATH}/{name}`, params: { name } })
     const text = await siteText(site, output)
     await show(output, site, () => text)
   })
@@ -94,15 +90,13 @@ function renameCommand(io: ProcessIo): Command {
   return command.action(async (old: string, name: string, options: ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
     const send = (query: { dry_run?: true }) =>
-      client
-        .call({
-          method: 'POST',
-          path: `${PATH}/{name}/rename`,
-          params: { name: old },
-          query,
-          body: { name },
-        })
-        .catch(explainOldServer)
+      client.call({
+        method: 'POST',
+        path: `${PATH}/{name}/rename`,
+        params: { name: old },
+        query,
+        body: { name },
+      })
     const preview = async () => {
       const answer = await send({ dry_run: true })
       return {
@@ -166,9 +160,4 @@ async function siteText(site: Api.Site, output: Output): Promise<string> {
 
 function dhcpText(site: Api.SiteSummary): string | null {
   return site.dhcp_scopes === 0 ? null : `${site.dhcp_enabled} of ${site.dhcp_scopes} enabled`
-}
-
-function explainOldServer(error: unknown): never {
-  if (!isUnknownPath(error)) throw error
-  throw new CommandError('this server is too old for ipam site', exitCodes.refused)
 }

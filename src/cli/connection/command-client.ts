@@ -6,8 +6,8 @@ import {
   RefusedError,
   UnreachableError,
 } from '../../client/index.js'
-import { isUnknownParameter } from '../api.js'
 import { plainRefusal } from '../output/plain-refusal.js'
+import { unknownParameterOf } from '../refusal-kinds.js'
 
 export type Habits = {
   /** Whether errors are reworded for people. Otherwise they keep the API's message. */
@@ -70,7 +70,8 @@ export class CommandClient extends Client {
         query: { ...request.query, level: 'none' },
       })
     } catch (error) {
-      if (!isUnknownParameter(error, 'level')) throw error
+      // Not every route takes a read level.
+      if (unknownParameterOf(error) !== 'level') throw error
       return super.callWithHeaders<Body>(request)
     }
   }

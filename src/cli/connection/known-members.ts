@@ -12,7 +12,7 @@ const LOOPBACK = /^(localhost|127\.[\d.]+|\[?::1\]?)$/
 
 /**
  * @param server one that has just answered
- * @returns null if nothing was learned: the server is too old, too slow, or of another cluster
+ * @returns null if nothing was learned: the server refuses, is too slow, or is of another cluster
  */
 export async function learnMembers(
   server: string,

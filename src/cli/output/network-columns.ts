@@ -1,6 +1,5 @@
 // The columns NETWORK and VRF for rows that name their network only by its id.
 import { type Api, type Client, RefusedError } from '../../client/index.js'
-import { nullIfUnsupported } from '../api.js'
 import { readNetwork } from '../names.js'
 import { type Column, isHumanReadable, type Output } from './output.js'
 
@@ -49,23 +48,11 @@ export async function readNetworks(
   return networks
 }
 
-/** An older server cannot select by id, so all of its networks are returned. */
 async function listNetworks(client: Client, ids: readonly string[]): Promise<Api.Network[]> {
   const networks: Api.Network[] = []
   for (let start = 0; start < ids.length; start += IDS_PER_REQUEST) {
     const query = { ids: ids.slice(start, start + IDS_PER_REQUEST).join(',') }
-    const found = await client
-      .call({ method: 'GET', path: '/api/v1/networks', query })
-      .catch(nullIfUnsupported)
-    if (found === null) return listAllNetworks(client)
-    networks.push(...found)
+    networks.push(...(await client.call({ method: 'GET', path: '/api/v1/networks', query })))
   }
   return networks
-}
-
-async function listAllNetworks(client: Client): Promise<Api.Network[]> {
-  const lists: (readonly Api.Network[])[] = []
-  for (const { name: vrf } of await client.fetchAllPages('/api/v1/vrfs'))
-    lists.push(await client.fetchAllPages('/api/v1/networks', { vrf }))
-  return lists.flat()
 }

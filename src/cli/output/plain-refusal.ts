@@ -4,7 +4,7 @@ import { escapeControls, shellWord } from '../../lib/index.js'
 
 type Fields = { readonly [name: string]: unknown }
 
-/** Returns the error itself if it needs no rewording, or if an older server sent too few fields. */
+/** Returns the error itself if it needs no rewording. */
 export function plainRefusal(error: RefusedError): RefusedError {
   const { status, path, reason } = error
   const body = Object(error.body)

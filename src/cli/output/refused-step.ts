@@ -8,8 +8,6 @@ export function refusedStepMessage(error: unknown, names: readonly string[]): st
   const { step, step_error: ownMessage } = Object(error.body)
   const name = names[step]
   if (name === undefined) return null
-  // A server of 1.3 or earlier has only the whole message.
-  if (ownMessage === undefined) return `${name}: ${error.message}`
   return `${name} was refused, so nothing was done. ${ownMessage}`
 }
 

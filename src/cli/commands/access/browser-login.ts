@@ -3,7 +3,6 @@ import { hostname } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Client, RefusedError, UnreachableError } from '../../../client/index.js'
 import { escapeControls } from '../../../lib/index.js'
-import { isUnknownPath } from '../../api.js'
 import type { ProcessIo } from '../../context.js'
 import { CommandError, exitCodes } from '../../errors.js'
 
@@ -20,12 +19,11 @@ export async function awaitBrowserLogin(
     hostname()
       .replace(/[^\w.-]/g, '_')
       .slice(0, 64) || 'unknown'
-  const { token, link, code } = await client
-    .call({ method: 'POST', path: '/api/v1/logins', body: { machine, days } })
-    .catch(error => {
-      if (!isUnknownPath(error)) throw error
-      throw new CommandError('this server is too old for --browser', exitCodes.refused)
-    })
+  const { token, link, code } = await client.call({
+    method: 'POST',
+    path: '/api/v1/logins',
+    body: { machine, days },
+  })
   io.stderr(`Open ${escapeControls(link)}\nand type the code ${escapeControls(code)}\n`)
   const endMs = Date.now() + WAIT_MINUTES_MAX * 60_000
   while (Date.now() < endMs) {

@@ -1,6 +1,5 @@
 // What else a site has when one of its networks is granted: the other family, and its VLAN pools.
 import type { Api, Client } from '../../../client/index.js'
-import { isUnknownPath } from '../../api.js'
 import { poolsOfSite } from '../networks/network-fields.js'
 import { scopeText } from './scopes.js'
 
@@ -26,12 +25,6 @@ export async function restOfSite(client: Client, grant: Api.NewGrant): Promise<A
   return rest.filter(one => !given.some(({ scope }) => scopeText(scope) === scopeText(one.scope)))
 }
 
-async function readOthers(client: Client, id: string): Promise<readonly Api.Network[]> {
-  try {
-    const path = '/api/v1/networks/{id}/other-family'
-    return await client.call({ method: 'GET', path, params: { id } })
-  } catch (error) {
-    if (isUnknownPath(error)) return []
-    throw error
-  }
+function readOthers(client: Client, id: string): Promise<readonly Api.Network[]> {
+  return client.call({ method: 'GET', path: '/api/v1/networks/{id}/other-family', params: { id } })
 }

@@ -2,7 +2,6 @@
 
 import { Command, Option } from 'commander'
 import { type Api, type ApiRequest, type Client, UnreachableError } from '../../../client/index.js'
-import { nullIfUnsupported } from '../../api.js'
 import { contextOf, type ProcessIo, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { type LabelFilter, labelFilterOf, siteOf, withLabelFilter } from '../../label-options.js'
@@ -15,6 +14,7 @@ import {
 import { type Column, showList } from '../../output/output.js'
 import { localTime } from '../../output/times.js'
 import { nonEmpty } from '../../parse.js'
+import { nullIfValueRefused } from '../../refusal-kinds.js'
 import type { ExpiryOptions } from '../details.js'
 
 const PATH = '/api/v1/allocations'
@@ -165,7 +165,7 @@ async function findAllocations(client: Client, options: ListOptions): Promise<Ap
   return vrf === undefined || id || ip ? wanted : onlyInVrf(client, wanted, vrf)
 }
 
-/** Adds the filters that an older server lacks. The caller must apply them too, as they are dropped if refused. */
+/** Adds the filters that only save work. The caller must apply them too, as they are dropped if refused or too slow. */
 async function readNarrowed(
   client: Client,
   query: NonNullable<ApiRequest['query']>,
@@ -182,7 +182,7 @@ async function readNarrowed(
   const narrowed = await read(filters).catch(error => {
     // Without its search index, a busy node may scan in silence for too long. The whole list arrives steadily.
     const isTooSlow = error instanceof UnreachableError && error.timedOut
-    return isTooSlow ? null : nullIfUnsupported(error)
+    return isTooSlow ? null : nullIfValueRefused(error)
   })
   return narrowed ?? read({})
 }

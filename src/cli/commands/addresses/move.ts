@@ -2,7 +2,6 @@
 
 import { Command, Option } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
-import { isUnknownPath } from '../../api.js'
 import {
   type Asking,
   addressesOfHost,
@@ -197,8 +196,6 @@ async function move(client: Client, moves: readonly Move[]): Promise<readonly Ap
 
 /** Names the host where the server counts steps. */
 function explained(error: unknown, moves: readonly Move[]): unknown {
-  if (isUnknownPath(error))
-    return new CommandError('the server is too old to move a host', exitCodes.refused)
   const reason = refusedStepMessage(
     error,
     moves.map(({ name }) => name),

@@ -104,16 +104,10 @@ async function reportChecked(client: Client, header: BackupHeader, io: ProcessIo
     })
   } catch (error) {
     if (!(error instanceof RefusedError || error instanceof UnreachableError)) throw error
-    if (error instanceof RefusedError && keepsNoNotes(error)) return
     io.stderr(
       `warning: the cluster's status will not show this backup as checked: ${escapeControls(error.message)}\n`,
     )
   }
-}
-
-/** An older server, or a cluster whose upgrade is under way or held. */
-function keepsNoNotes({ status, reason }: RefusedError): boolean {
-  return status === 404 || reason === 'version-gate' || reason === 'not-understood'
 }
 
 /** Writes a temporary file and renames it once it is complete, verified, synced and judged. */

@@ -1,7 +1,8 @@
 // ipam cluster status: the members, how many of them may fail, and what needs attention.
+
 import { Command } from 'commander'
+import type { Api } from '../../../client/index.js'
 import { escapeControls, nodeList } from '../../../lib/index.js'
-import type { ClusterStatusAnswer, MemberAnswer } from '../../api.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { CommandError, exitCodes } from '../../errors.js'
 import { type Column, type Output, show } from '../../output/output.js'
@@ -11,23 +12,18 @@ import { describeClock } from './clock.js'
 
 /** Same threshold as the Prometheus alert in deploy/prometheus/alerts.yaml. */
 const CLOCK_SKEW_SECONDS_MAX = 60
-/** The command version of `backup.note`. */
-const BACKUP_NOTE_VERSION = 17
 
 type StatusOptions = { readonly check?: true; readonly links?: true }
 
-function columnsFor(members: readonly MemberAnswer[]): Column<MemberAnswer>[] {
+function columnsFor(members: readonly Api.Member[]): Column<Api.Member>[] {
   const hasPriorities = members.some(({ priority }) => (priority ?? 0) !== 0)
-  const timing = (
-    title: string,
-    field: 'round_trip_ms' | 'fsync_ms',
-  ): Column<MemberAnswer> | false =>
+  const timing = (title: string, field: 'round_trip_ms' | 'fsync_ms'): Column<Api.Member> | false =>
     members.some(member => member[field] != null) && {
       title,
       value: member => milliseconds(member[field]),
       optional: true,
     }
-  const columns: (Column<MemberAnswer> | false)[] = [
+  const columns: (Column<Api.Member> | false)[] = [
     { title: 'NODE', value: member => member.node_id },
     { title: 'ADDRESS', value: member => member.addr },
     { title: 'ROLE', value: member => (isNonVoter(member) ? 'non-voter' : member.role) },
@@ -63,13 +59,11 @@ export function statusCommand(io: ProcessIo): Command {
   })
 }
 
-function hasBrokenLink({ attention = [] }: ClusterStatusAnswer): boolean {
+function hasBrokenLink({ attention }: Api.ClusterStatus): boolean {
   return attention.some(({ code }) => code === 'link-down')
 }
 
-async function linkTable({ members, links }: ClusterStatusAnswer, output: Output): Promise<string> {
-  if (links === undefined)
-    return 'This node is too old to report links: upgrade it, or ask another node.'
+async function linkTable({ members, links }: Api.ClusterStatus, output: Output): Promise<string> {
   if (links.length === 0) return 'A single node has no links.'
   const nodeIds = members.map(member => member.node_id)
   const nonVoterIds = members.filter(isNonVoter).map(member => member.node_id)
@@ -94,9 +88,7 @@ function milliseconds(durationMs: number | null | undefined): string | null {
 }
 
 /** @throws CommandError */
-function requireHealth({ attention }: ClusterStatusAnswer): void {
-  if (attention === undefined)
-    throw new CommandError('this node is too old for --check: upgrade it', exitCodes.refused)
+function requireHealth({ attention }: Api.ClusterStatus): void {
   const codes = [...new Set(attention.map(({ code }) => code))].join(', ')
   if (attention.length > 0)
     throw new CommandError(
@@ -105,10 +97,8 @@ function requireHealth({ attention }: ClusterStatusAnswer): void {
     )
 }
 
-/** Empty for an older node, which does not judge. */
-function verdict(status: ClusterStatusAnswer): string[] {
+function verdict(status: Api.ClusterStatus): string[] {
   const { attention, removed } = status
-  if (attention === undefined) return []
   const items = attention.map(({ message }) => `- ${escapeControls(message)}`)
   const secretStep = status.secret_change?.message
   const caveat = isFromNonVoter(status)
@@ -130,12 +120,7 @@ function verdict(status: ClusterStatusAnswer): string[] {
   ]
 }
 
-/** Empty for an older node, or at the command version of one: those keep no note of backups. */
-function describeBackup(status: ClusterStatusAnswer): string[] {
-  const { last_backup: backup, command_version: version } = status
-  if (backup === undefined) return []
-  // A new cluster is at version 1 for a moment.
-  if (version > 1 && version < BACKUP_NOTE_VERSION) return []
+function describeBackup({ last_backup: backup }: Api.ClusterStatus): string[] {
   if (backup === null) return ['No backup is known. Make one with: ipam backup FILE']
   const { made_at: made, checked_at: checked } = backup
   const earlier = checked === null ? '' : `. Last checked backup: ${localTime(checked)}`
@@ -144,8 +129,8 @@ function describeBackup(status: ClusterStatusAnswer): string[] {
   ]
 }
 
-/** Empty for an older node, and once an upgrade is complete. */
-function describeUpgrade({ upgrade }: ClusterStatusAnswer): string[] {
+/** Empty once an upgrade is complete. */
+function describeUpgrade({ upgrade }: Api.ClusterStatus): string[] {
   if (upgrade == null) return []
   const { held_by: holders, held_since: since, back_to: backTo } = upgrade
   const wayBack =
@@ -159,8 +144,8 @@ function describeUpgrade({ upgrade }: ClusterStatusAnswer): string[] {
   ]
 }
 
-function describeTolerance(status: ClusterStatusAnswer): string {
-  const { members, has_majority: hasMajority, failures_tolerated: spare = 0 } = status
+function describeTolerance(status: Api.ClusterStatus): string {
+  const { members, has_majority: hasMajority, failures_tolerated: spare } = status
   const voters = members.filter(({ role }) => role !== 'learner')
   const answering = voters.filter(({ reachable }) => reachable).length
   const behindIds = voters.filter(isBehind).map(({ node_id: nodeId }) => nodeId)
@@ -178,15 +163,15 @@ function describeTolerance(status: ClusterStatusAnswer): string {
 }
 
 /** A member whose demotion is still pending is a voter. */
-function isNonVoter({ role, voting }: MemberAnswer): boolean {
+function isNonVoter({ role, voting }: Api.Member): boolean {
   return role === 'learner' && voting === false
 }
 
-function isFromNonVoter({ members, node_id: askedId }: ClusterStatusAnswer): boolean {
+function isFromNonVoter({ members, node_id: askedId }: Api.ClusterStatus): boolean {
   return members.some(member => member.node_id === askedId && isNonVoter(member))
 }
 
-function describeNonVoters({ members }: ClusterStatusAnswer): string[] {
+function describeNonVoters({ members }: Api.ClusterStatus): string[] {
   const nonVoters = members.filter(isNonVoter)
   if (nonVoters.length === 0) return []
   const answering = nonVoters.filter(({ reachable }) => reachable).length
@@ -195,7 +180,7 @@ function describeNonVoters({ members }: ClusterStatusAnswer): string[] {
   ]
 }
 
-function describe(status: ClusterStatusAnswer): string {
+function describe(status: Api.ClusterStatus): string {
   const leader = status.leader_id === null ? 'no leader' : `node ${status.leader_id} leads`
   return [
     `Cluster ${status.cluster_id}: ${leader}, term ${status.term}, commit index ${status.commit_index}.`,
@@ -206,50 +191,43 @@ function describe(status: ClusterStatusAnswer): string {
 }
 
 /** Empty unless the clocks are skewed or all nodes have been down. */
-function clockWarnings({ clock }: ClusterStatusAnswer): string[] {
-  if (clock === undefined) return []
+function clockWarnings({ clock }: Api.ClusterStatus): string[] {
   const isSkewed = Math.abs(clock.clocks_ahead_seconds ?? 0) > CLOCK_SKEW_SECONDS_MAX
   return isSkewed || clock.standstill_seconds > 0 ? [describeClock(clock)] : []
 }
 
 /** Empty unless a command has met a bug in the server. */
-function failureWarnings(status: ClusterStatusAnswer): string[] {
-  const { last_failure: failure, set_aside = [], attention } = status
+function failureWarnings({ last_failure: failure }: Api.ClusterStatus): string[] {
   if (!failure) return []
-  const rows = set_aside.map(({ kind, id }) => `${kind} ${id}`).join(', ')
   return [
     `Entry ${failure.revision} (${failure.command}) met a bug at ${failure.at} and was refused; the log has the details.`,
-    ...(rows === '' || attention !== undefined
-      ? []
-      : [`Set aside, because a bug keeps them from ending: ${rows}.`]),
   ]
 }
 
 /** A match index of 0 means that the member lacks all entries, or else that this leader has never heard from it. */
-function lagOf(member: MemberAnswer): string | number | null {
+function lagOf(member: Api.Member): string | number | null {
   if (member.match_index !== 0) return member.lag
   return isSilent(member) ? null : 'all'
 }
 
-/** The member's release and command version, such as `1.2.0 (commands 2)`. */
-function programOf({ program, command_version }: MemberAnswer): string | null {
+/** The member's release and command version, such as `1.6.0 (commands 20)`. */
+function programOf({ program, command_version }: Api.Member): string | null {
   return command_version == null ? null : `${program || '?'} (commands ${command_version})`
 }
 
 /** `forgot`: the disk was rolled back to an older copy. `another-history`: it has entries that this cluster lacks. */
 const conflictLabels = { forgot: 'disk put back', 'another-history': 'another history' } as const
 
-/** An older node knows it only from a leader. */
-function isSilent({ reachable, active }: MemberAnswer): boolean {
-  return (reachable ?? active) === false
+function isSilent({ reachable }: Api.Member): boolean {
+  return !reachable
 }
 
 /** It answers, but could not store a write. */
-function isBehind(member: MemberAnswer): boolean {
+function isBehind(member: Api.Member): boolean {
   return member.can_store === false && !isSilent(member)
 }
 
-function isUnhealthy(member: MemberAnswer): boolean {
+function isUnhealthy(member: Api.Member): boolean {
   const { held, history_conflict: conflict, disk_slow: isDiskSlow } = member
   return (
     isSilent(member) || isBehind(member) || held != null || conflict != null || isDiskSlow === true
@@ -257,7 +235,7 @@ function isUnhealthy(member: MemberAnswer): boolean {
 }
 
 /** null for a healthy member. `held` is the reason why the member's promotion or removal has to wait. */
-function stateOf(member: MemberAnswer): string | null {
+function stateOf(member: Api.Member): string | null {
   const { leaving, replaces, held, history_conflict: conflict } = member
   const demotion = member.voting === false && !isNonVoter(member) ? 'being demoted' : null
   const state = leaving ? 'leaving' : replaces !== null ? `replaces ${replaces}` : demotion

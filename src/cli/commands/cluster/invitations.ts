@@ -1,10 +1,8 @@
 // ipam cluster invite | invitations | revoke: the lines with which other machines join.
 import { Command } from 'commander'
 import type { Api } from '../../../client/index.js'
-import { isUnknownPath } from '../../api.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { CommandError, exitCodes } from '../../errors.js'
-import { failIfNonVotersUnsupported } from '../../non-voter-support.js'
 import { type Column, isHumanReadable, show, showList } from '../../output/output.js'
 import { localTime } from '../../output/times.js'
 import { wholeNumber } from '../../parse.js'
@@ -38,16 +36,11 @@ function inviteCommand(io: ProcessIo): Command {
     .option('--no-vote', 'invite a non-voting node, which serves clients but never votes or leads')
   return command.action(async ({ count, replace, vote }: InviteOptions) => {
     const { client, output } = contextOf(command, io)
-    const answer = await client
-      .call({
-        method: 'POST',
-        path: PATH,
-        body: { count, replace, ...(vote ? {} : { voting: false }) },
-      })
-      .catch(error => {
-        if (!vote) failIfNonVotersUnsupported(error)
-        return explainOldServer(error)
-      })
+    const answer = await client.call({
+      method: 'POST',
+      path: PATH,
+      body: { count, replace, ...(vote ? {} : { voting: false }) },
+    })
     // On stderr, so that stdout can be piped to `ipam cluster join`.
     if (isHumanReadable(output)) io.stderr(`${instruction(answer.invitations)}\n`)
     await show(output, answer, ({ tokens }) =>
@@ -75,7 +68,7 @@ function listCommand(io: ProcessIo): Command {
   )
   return command.action(async () => {
     const { client, output } = contextOf(command, io)
-    const rows = await client.call({ method: 'GET', path: PATH }).catch(explainOldServer)
+    const rows = await client.call({ method: 'GET', path: PATH })
     const emptyText = 'No invitations: ipam cluster invite makes one.'
     const shown = rows.some(({ voting }) => voting === false) ? [...columns, votingColumn] : columns
     await showList(output, { answer: rows, rows, columns: shown, emptyText })
@@ -94,17 +87,7 @@ function revokeCommand(io: ProcessIo): Command {
         exitCodes.usage,
       )
     const { client, output } = contextOf(command, io)
-    await client
-      .call({ method: 'DELETE', path: `${PATH}/{id}`, params: { id } })
-      .catch(explainOldServer)
+    await client.call({ method: 'DELETE', path: `${PATH}/{id}`, params: { id } })
     await show(output, { revoked: id }, () => `Invitation ${id} revoked.`)
   })
-}
-
-function explainOldServer(error: unknown): never {
-  if (!isUnknownPath(error)) throw error
-  throw new CommandError(
-    'a node of this cluster is too old for invitations: upgrade every node (ipam cluster status shows their versions), or use ipam cluster add',
-    exitCodes.refused,
-  )
 }

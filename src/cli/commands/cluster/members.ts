@@ -1,6 +1,8 @@
 // ipam cluster add | remove | replace | keep | promote | demote | transfer: requests the change and shows progress
 // until it completes.
+
 import { Command } from 'commander'
+import type { Api } from '../../../client/index.js'
 import { type Client, RefusedError, UnreachableError } from '../../../client/index.js'
 import {
   escapeControls,
@@ -8,7 +10,6 @@ import {
   lastHoldWarning,
   mayHaveLastHold,
 } from '../../../lib/index.js'
-import type { ClusterStatusAnswer, MemberAnswer } from '../../api.js'
 import { awaitMemberChange, type MemberChange } from '../../await-member-change.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { named } from '../../named-argument.js'
@@ -18,7 +19,7 @@ import { confirmOrTimeOut } from '../../timed-question.js'
 
 /** `doneMessage` is printed on completion. */
 type Change = MemberChange & {
-  readonly doneMessage: (status: ClusterStatusAnswer | null) => string
+  readonly doneMessage: (status: Api.ClusterStatus | null) => string
 }
 
 const NODES = '/api/v1/cluster/nodes'
@@ -110,7 +111,7 @@ type AdditionOptions = { readonly apiAddress?: string; readonly vote: boolean }
 type ForceOption = { readonly force?: boolean }
 
 function addition(id: number, addr: string, { apiAddress, vote }: AdditionOptions): Change {
-  // Without the flag the field is omitted, because older servers reject it and a replacement must inherit the setting.
+  // Without the flag the field is omitted, because a replacement must inherit the setting.
   const voting = vote ? {} : { voting: false }
   const body = { node_id: id, addr, ...(apiAddress ? { api_addr: apiAddress } : {}), ...voting }
   return {
@@ -119,7 +120,6 @@ function addition(id: number, addr: string, { apiAddress, vote }: AdditionOption
       isNonVoter(status, id)
         ? `Node ${id} has caught up, and is a non-voting node.`
         : `Node ${id} is a voting member.`,
-    needsNonVoters: !vote,
     removedNodeId: null,
     isAccepted: status => findMember(status, id)?.addr === addr && (vote || isNonVoter(status, id)),
     progress: status => {
@@ -169,7 +169,6 @@ function votingChange(id: number, voting: boolean, { force }: ForceOption): Chan
   return {
     request: { method: 'POST', path: `${NODES}/${id}/${voting ? 'promote' : 'demote'}`, ...query },
     doneMessage: () => `Node ${id} is a ${voting ? 'voting member' : 'non-voting node'}.`,
-    needsNonVoters: true,
     removedNodeId: null,
     isAccepted: status => findMember(status, id)?.voting === voting,
     progress: status => votingProgress(status, id, voting),
@@ -224,7 +223,7 @@ async function runChange(command: Command, io: ProcessIo, change: Change): Promi
 /** The server's own warning arrives only after the removal. An unavailable status must not block a repair. */
 async function removesLastHold(client: Client, nodeId: number): Promise<boolean> {
   try {
-    const status: ClusterStatusAnswer = await client.call({
+    const status: Api.ClusterStatus = await client.call({
       method: 'GET',
       path: '/api/v1/cluster/status',
       timeoutMs: HOLD_CHECK_TIMEOUT_MS,
@@ -241,7 +240,7 @@ async function removesLastHold(client: Client, nodeId: number): Promise<boolean>
   }
 }
 
-function catchUpProgress(member: MemberAnswer): string {
+function catchUpProgress(member: Api.Member): string {
   const { node_id, match_index, lag, active, connection_error: error } = member
   if (error != null) {
     const hint = error.code === 'refused' ? '; is it started with --join?' : ''
@@ -254,7 +253,7 @@ function catchUpProgress(member: MemberAnswer): string {
     : `node ${node_id} is catching up, ${lag} behind`
 }
 
-function removalProgress(status: ClusterStatusAnswer, id: number): string | null {
+function removalProgress(status: Api.ClusterStatus, id: number): string | null {
   const member = findMember(status, id)
   if (member === undefined) return null
   if (!member.leaving) throw new RefusedError(409, `node ${id} stays: the removal was cancelled`)
@@ -264,7 +263,7 @@ function removalProgress(status: ClusterStatusAnswer, id: number): string | null
     : `removal of node ${id} is on hold: ${holdReason} (to cancel: ipam cluster keep ${id})`
 }
 
-function votingProgress(status: ClusterStatusAnswer, id: number, voting: boolean): string | null {
+function votingProgress(status: Api.ClusterStatus, id: number, voting: boolean): string | null {
   const member = findMember(status, id)
   const change = `${voting ? 'promotion' : 'demotion'} of node ${id}`
   if (member === undefined) throw new RefusedError(409, `node ${id} was removed`)
@@ -276,16 +275,16 @@ function votingProgress(status: ClusterStatusAnswer, id: number, voting: boolean
   return `${change} is on hold: ${escapeControls(member.held)} (to cancel: ${cancel})`
 }
 
-function isUpToDate(member: MemberAnswer): boolean {
+function isUpToDate(member: Api.Member): boolean {
   const { active, match_index: match, lag, can_store: canStore } = member
   if (active === null || match === null || lag === null) return false
   return canStore !== false && hasCaughtUp({ active, match, lag })
 }
 
-function isNonVoter(status: ClusterStatusAnswer | null, id: number): boolean {
+function isNonVoter(status: Api.ClusterStatus | null, id: number): boolean {
   return status !== null && findMember(status, id)?.voting === false
 }
 
-function findMember(status: ClusterStatusAnswer, id: number): MemberAnswer | undefined {
+function findMember(status: Api.ClusterStatus, id: number): Api.Member | undefined {
   return status.members.find(({ node_id }) => node_id === id)
 }

@@ -3,9 +3,7 @@
 import { Command } from 'commander'
 import type { Api } from '../../../client/index.js'
 import { leaseTimeText } from '../../../lib/index.js'
-import { isUnknownPath } from '../../api.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
-import { CommandError, exitCodes } from '../../errors.js'
 import { resolveNetworkId } from '../../names.js'
 import {
   type Column,
@@ -89,13 +87,7 @@ export function explainCommand(io: ProcessIo): Command {
       take_over: options.takeOver,
       ...{ arch, hostname, relay },
     }
-    const answer = await client
-      .call({ method: 'GET', path: '/api/v1/dhcp/explain', query })
-      .catch(error => {
-        throw isUnknownPath(error)
-          ? new CommandError('the server is too old to explain an answer', exitCodes.refused)
-          : error
-      })
+    const answer = await client.call({ method: 'GET', path: '/api/v1/dhcp/explain', query })
     const parts = [summaryOf(answer), ...(await optionTables(answer, output))]
     await show(output, answer, () => parts.join('\n\n'))
     if (answer.only_own_networks && isHumanReadable(output))

@@ -77,7 +77,7 @@ export function hostsCommand(io: ProcessIo): Command {
   })
 }
 
-/** For the details of an address. @throws RefusedError 404 from an older server */
+/** For the details of an address. @throws RefusedError */
 export async function readHostLines(client: Client, id: string): Promise<Record<string, string>> {
   const host = await client.call({ method: 'GET', path, params: { id } })
   return { 'other macs': host.other_macs.join(','), 'dhcp settings': settingsText(host) }

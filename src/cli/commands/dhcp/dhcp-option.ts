@@ -39,7 +39,7 @@ function parseChange(text: string): OptionChange {
   })
 }
 
-/** Only code and hex, which older servers take too. */
+/** Returns only the code and hex of each option, which define it completely. */
 export function changedOptions(
   options: readonly RawOption[],
   changes: readonly OptionChange[],

@@ -12,14 +12,7 @@ export function architectureOf(text: string): number {
   return architectures.get(text) ?? refuseArgument('Give bios, uefi, arm64, http or a number.')
 }
 
-/** An older server names no rules. */
-export function matchedText({
-  rules = [],
-  rule,
-}: {
-  rules?: readonly string[]
-  rule?: string | null
-}): string {
+export function matchedText({ rules, rule }: Pick<Api.DhcpDecision, 'rules' | 'rule'>): string {
   return rules.map(name => (name === rule ? `${name} (decides)` : name)).join(', ')
 }
 

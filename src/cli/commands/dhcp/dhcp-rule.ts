@@ -129,7 +129,7 @@ function listCommand(io: ProcessIo): Command {
   return command.action(async (network: string) => {
     const { client, output } = contextOf(command, io)
     const scope = await readScope(client, network)
-    const [rows, rangeText] = [rulesOf(scope), await rangeTextsOf(client, scope)]
+    const [rows, rangeText] = [scope.rules, await rangeTextsOf(client, scope)]
     const columns: Column<Rule>[] = [
       { title: 'NAME', value: row => row.name, text: true },
       { title: 'MATCHES', value: matchText, text: true },
@@ -147,12 +147,6 @@ function listCommand(io: ProcessIo): Command {
 async function readScope(client: Client, network: string): Promise<Api.DhcpScope> {
   const params = { id: await resolveNetworkId(client, network, 'default') }
   return client.call({ method: 'GET', path, params })
-}
-
-function rulesOf({ rules }: Api.DhcpScope): readonly Rule[] {
-  if (rules === undefined)
-    throw new CommandError('the server is too old for rules', exitCodes.refused)
-  return rules
 }
 
 async function rangeTextsOf(client: Client, scope: Api.DhcpScope): Promise<(id: string) => string> {
@@ -175,7 +169,7 @@ async function change(run: Run, order: Order): Promise<void> {
   const scope = await send(client, before, order)
   await noteOpenedRanges(run, before, scope)
   const name = order.options.rename ?? order.name
-  const rules = rulesOf(scope)
+  const { rules } = scope
   const rule = rules.find(one => one.name === name)
   if (rule === undefined)
     return show(
@@ -209,7 +203,7 @@ async function changeAll(run: Run, order: Order): Promise<void> {
   if (order.options.range !== undefined)
     throw new UsageError(`--range is for one network, not for ${ALL}`)
   const all = await client.call({ method: 'GET', path: '/api/v1/dhcp/scopes' })
-  const hasIt = (scope: Api.DhcpScope) => rulesOf(scope).some(({ name }) => name === order.name)
+  const hasIt = (scope: Api.DhcpScope) => scope.rules.some(({ name }) => name === order.name)
   const wanted = all.filter(scope => hasIt(scope) !== (order.verb === 'add'))
   const changed: Api.DhcpScope[] = []
   for (const scope of wanted)
@@ -242,7 +236,7 @@ async function send(
   { name, options, verb }: Order,
 ): Promise<Api.DhcpScope> {
   const { network_id: id, cidr, revision } = scope
-  const rules = rulesOf(scope)
+  const { rules } = scope
   const refusal = (why: string) => new CommandError(`${cidr} ${why}`, exitCodes.refused)
   const indexIn = (list: readonly Rule[], wanted: string): number => {
     const at = list.findIndex(rule => rule.name === wanted)

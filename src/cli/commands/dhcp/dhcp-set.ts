@@ -2,7 +2,6 @@
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
 import { escapeControls } from '../../../lib/index.js'
-import { isUnknownPath } from '../../api.js'
 import {
   type Check,
   type ConfirmOptions,
@@ -80,13 +79,7 @@ async function setOne(run: Run, name: string): Promise<void> {
   const { client, output, options } = run
   const id = await resolveNetworkId(client, name, options.vrf)
   const takeOver = options.takeOver
-    ? await client
-        .call({ method: 'GET', path: `${path}/take-over`, params: { id } })
-        .catch(error => {
-          if (!isUnknownPath(error)) throw error
-          run.io.stderr('warning: this server is too old to list what a take-over leaves behind\n')
-          return null
-        })
+    ? await client.call({ method: 'GET', path: `${path}/take-over`, params: { id } })
     : null
   const preview = () => previewScope(client, id, options)
   if (!(await listAndAsk(run, takeOver, preview, () => checkScope(run, id, takeOver)))) return
@@ -97,7 +90,9 @@ async function setOne(run: Run, name: string): Promise<void> {
 
 async function setAll(run: Run): Promise<void> {
   const { client, output, options } = run
-  const takeOver = options.takeOver ? await readSiteTakeOver(client) : null
+  const takeOver = options.takeOver
+    ? await client.call({ method: 'GET', path: '/api/v1/dhcp/take-over' })
+    : null
   const networks =
     takeOver?.networks ??
     (await client.call({ method: 'GET', path: '/api/v1/dhcp/scopes' })).map(
@@ -145,16 +140,6 @@ async function setAll(run: Run): Promise<void> {
   failIfRefused()
 }
 
-function readSiteTakeOver(client: Client): Promise<Api.DhcpTakeOver> {
-  return client.call({ method: 'GET', path: '/api/v1/dhcp/take-over' }).catch(error => {
-    if (!isUnknownPath(error)) throw error
-    throw new CommandError(
-      'this server is too old for --all --take-over: name each network',
-      exitCodes.refused,
-    )
-  })
-}
-
 function scopeLine(scope: Api.DhcpScope): string {
   const state = `DHCP is ${stateOf(scope)} for ${scope.cidr}, with ${counted(scope.lease_count, 'lease')}.`
   return [state, ...notesOf(scope)].join(' ')
@@ -192,7 +177,7 @@ function listAndAsk(
   return mayGoOn(run, options, previewWithLosses, check)
 }
 
-/** The flag replaces the imported places. An older server does not list them. */
+/** The flag replaces the imported places. */
 function wiresOf(takeOver: Api.DhcpTakeOver | null, flags: Options): readonly Api.DhcpTakenWire[] {
   return flags.sharesWireWith === undefined ? (takeOver?.shared_wires ?? []) : []
 }

@@ -137,7 +137,7 @@ function valueToSend(setting: ScopeSetting, scope: ByName | null, flags: ByName)
   return changedOptions((value ?? []) as RawOption[], flags.option as OptionChange[])
 }
 
-/** Texts by their labels. An older server lacks some settings. */
+/** Texts by their labels. */
 export function settingLines(scope: ByName): { readonly [label: string]: string } {
   const lines = scopeSettings.flatMap(({ name, line }) =>
     line && scope[name] !== undefined ? [[line.label, line.text(scope[name])]] : [],

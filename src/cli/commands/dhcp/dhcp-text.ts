@@ -10,7 +10,7 @@ export const EFFECTS_OFF =
   'Effects are off, as after a restore, so no lease ends until: ipam effects on'
 
 export function servedByText({ served_by: servers }: Api.DhcpScope): string {
-  return (servers ?? [])
+  return servers
     .map(({ node_id: id, address, via }) =>
       via === 'wire' ? `node ${id} at ${address}` : `node ${id} through a relay`,
     )
@@ -19,12 +19,12 @@ export function servedByText({ served_by: servers }: Api.DhcpScope): string {
 
 /** An enabled scope that no node serves is not called "on", because its clients get no address. */
 export function stateOf(scope: Api.DhcpScope): string {
-  if (scope.enabled === false) return 'off'
+  if (!scope.enabled) return 'off'
   return scope.not_served_reason ? 'configured' : 'on'
 }
 
 function probingText({ probing, served_by, unprobed_offers: count }: Api.DhcpScope): string {
-  const unable = (served_by ?? []).filter(node => !node.can_probe).map(node => node.node_id)
+  const unable = served_by.filter(node => !node.can_probe).map(node => node.node_id)
   const words = {
     on: unable.length === 0 ? 'on' : `on, but not possible on node ${unable.join(', ')}`,
     off: 'off',
@@ -33,10 +33,10 @@ function probingText({ probing, served_by, unprobed_offers: count }: Api.DhcpSco
     'all-answer':
       'of no use: every address answers, as with proxy ARP; --no-ping-check switches it off',
   }[probing]
-  return count > 0 ? `${words}; unprobed offers of this node: ${count}` : (words ?? '')
+  return count > 0 ? `${words}; unprobed offers of this node: ${count}` : words
 }
 
-/** A sentence for each thing that the operator should know. A server of 1.1 has none of these fields. */
+/** A sentence for each thing that the operator should know. */
 export function notesOf(scope: Api.DhcpScope): string[] {
   const { cidr, not_served_reason: reason, unsure_until: until, fill, free, probing } = scope
   const meanwhile =
@@ -44,14 +44,13 @@ export function notesOf(scope: Api.DhcpScope): string[] {
   const ranges = scope.fill_rule
     ? `The ranges of the rule ${formatCell(scope.fill_rule)}`
     : 'Its ranges'
-  const service =
-    scope.enabled === false
-      ? [`Its settings are kept. To switch it on: ipam dhcp enable ${cidr}`]
-      : [
-          reason && `However, clients get no answer. ${reason}`,
-          fill === 'full' && `${ranges} are full: a new client gets no address.`,
-          fill === 'nearly-full' && `${ranges} are nearly full: ${scope.fill_free ?? free} left.`,
-        ]
+  const service = !scope.enabled
+    ? [`Its settings are kept. To switch it on: ipam dhcp enable ${cidr}`]
+    : [
+        reason && `However, clients get no answer. ${reason}`,
+        fill === 'full' && `${ranges} are full: a new client gets no address.`,
+        fill === 'nearly-full' && `${ranges} are nearly full: ${scope.fill_free ?? free} left.`,
+      ]
   return [
     ...service,
     scope.leases_outside_ranges > 0 &&
@@ -67,10 +66,10 @@ export async function describe(client: Client, scope: Api.DhcpScope): Promise<st
   const ranges = await servedRanges(client, scope)
   const fields = Object.entries({
     ranges: ranges.map(rangeText).join(', ') || 'none: only static addresses are served',
-    leases: `${scope.lease_count - (scope.leases_outside_ranges ?? 0)}; ${free} of ${size} addresses are free`,
+    leases: `${scope.lease_count - scope.leases_outside_ranges}; ${free} of ${size} addresses are free`,
     ...settingLines(scope),
-    rules: scope.rules?.map(({ name }) => name).join(', '),
-    'on its wire': scope.wire?.join(', '),
+    rules: scope.rules.map(({ name }) => name).join(', '),
+    'on its wire': scope.wire.join(', '),
     probing: probingText(scope),
     'served by': servedByText(scope),
   }).filter(([, value]) => value)

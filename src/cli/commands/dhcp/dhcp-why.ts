@@ -1,9 +1,8 @@
 // ipam dhcp why: what the nodes answered a client, and why.
 
 import { Command } from 'commander'
-import { type Api, type Client, RefusedError } from '../../../client/index.js'
+import type { Api } from '../../../client/index.js'
 import { contextOf, type ProcessIo, withListOptions } from '../../context.js'
-import { UsageError } from '../../errors.js'
 import { formatCell, isHumanReadable, showList } from '../../output/output.js'
 import { sortRows } from '../../output/sorting.js'
 import { localTime } from '../../output/times.js'
@@ -39,7 +38,7 @@ export function whyCommand(io: ProcessIo): Command {
       ...(isHumanReadable(output) && { per: 'packet' }),
       limit,
     }
-    const answer = await ask(client, query)
+    const answer = await client.call({ method: 'GET', path: PATH, query })
     const { decisions: rows, unreachable_nodes: unreachable } = answer
     const emptyText = emptyTextOf(query, answer)
     // No table, which would cut the sentences short.
@@ -53,26 +52,10 @@ export function whyCommand(io: ProcessIo): Command {
   })
 }
 
-/** A server of 1.2 refuses the parameters that it does not know. */
-async function ask(client: Client, query: Query): Promise<Api.DhcpDecisions> {
-  try {
-    return await client.call({ method: 'GET', path: PATH, query })
-  } catch (error) {
-    if (!(error instanceof RefusedError && Object(error.body).known !== undefined)) throw error
-    const { per: _per, ...known } = query
-    if (known.hostname !== undefined || known.failures)
-      throw new UsageError(
-        'this server is too old to find host names or failures; give only a MAC address',
-      )
-    return client.call({ method: 'GET', path: PATH, query: known })
-  }
-}
-
 function emptyTextOf({ mac, hostname, failures }: Query, answer: Api.DhcpDecisions): string {
   const who = mac ?? hostname
   const from = who === undefined ? '' : ` from ${formatCell(who)}`
-  // A server of 1.2 does not say whether it hides any.
-  const where = answer.only_own_networks === false ? '' : ' in a network that you may see'
+  const where = answer.only_own_networks ? ' in a network that you may see' : ''
   const none = `No node remembers a ${failures ? 'failed ' : ''}packet${from}${where}.`
   if (failures || answer.only_own_networks) return none
   if (hostname !== undefined) return `${none} Not every client sends its name: try its MAC address.`
@@ -91,7 +74,6 @@ function textOf(decision: Api.DhcpDecision): string {
   return `${localTime(time)}  ${who}  ${place}  ${exchange}\n  ${formatCell(why)}`
 }
 
-/** A server of 1.2 has no `node_ids`. */
-function nodesText({ node_id: nodeId, node_ids: nodeIds = [] }: Api.DhcpDecision): string {
+function nodesText({ node_id: nodeId, node_ids: nodeIds }: Api.DhcpDecision): string {
   return `node ${nodeId}${nodeIds.length > 1 ? ` (heard by ${nodeIds.join(', ')})` : ''}`
 }

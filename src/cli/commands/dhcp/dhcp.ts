@@ -104,8 +104,8 @@ function disableCommand(io: ProcessIo): Command {
 }
 
 /**
- * A client of a static address has a lease too, but `lease_count` omits it. An older server cannot count those, and a
- * failure to count them must not hide that the scope was disabled.
+ * A client of a static address has a lease too, but `lease_count` omits it. A failure to count those
+ * must not hide that the scope was disabled.
  */
 async function endingLeasesText(client: Context['client'], scope: Api.DhcpScope): Promise<string> {
   const params = { id: scope.network_id }

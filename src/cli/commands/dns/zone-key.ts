@@ -1,8 +1,7 @@
 // ipam zone key: the keys with which programs such as certbot and nsupdate change a zone's records.
 import { readFileSync } from 'node:fs'
 import { Command, Option } from 'commander'
-import { type Api, type Client, RefusedError } from '../../../client/index.js'
-import { isUnknownPath } from '../../api.js'
+import type { Api } from '../../../client/index.js'
 import { type ConfirmOptions, checkOf, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { CommandError, exitCodes, UsageError } from '../../errors.js'
@@ -42,20 +41,6 @@ export function keyCommand(io: ProcessIo): Command {
   )
   for (const make of [addCommand, listCommand, deleteCommand]) group.addCommand(make(io))
   return group
-}
-
-/** For the preview of a zone's deletion. @throws RefusedError */
-export async function requireNoKeys(client: Client, name: string): Promise<void> {
-  const keys = await client.call({ method: 'GET', path: PATH, params: { name } }).catch(error => {
-    // A server of an earlier release has no keys.
-    if (isUnknownPath(error)) return []
-    throw error
-  })
-  if (keys.length > 0)
-    throw new RefusedError(
-      409,
-      `zone ${name} still has keys for updates; see ipam zone key list ${name}`,
-    )
 }
 
 const zoneArgument = () => named('<zone>', 'zones', 'such as lab.example')

@@ -1,13 +1,7 @@
 // ipam zone: the DNS zones that the nodes answer for.
 import { Command } from 'commander'
-import { type Api, RefusedError } from '../../../client/index.js'
-import {
-  type ConfirmOptions,
-  checkOf,
-  counted,
-  mayGoOn,
-  withConfirmOptions,
-} from '../../confirm.js'
+import type { Api } from '../../../client/index.js'
+import { type ConfirmOptions, checkOf, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { named } from '../../named-argument.js'
@@ -21,7 +15,7 @@ import {
 } from '../../output/output.js'
 import { commaSeparated, wholeNumber } from '../../parse.js'
 import { requireChange } from '../details.js'
-import { keyCommand, requireNoKeys } from './zone-key.js'
+import { keyCommand } from './zone-key.js'
 import { pushCommand } from './zone-push.js'
 
 const PATH = '/api/v1/zones'
@@ -154,8 +148,7 @@ function showCommand(io: ProcessIo): Command {
   })
 }
 
-/** A node of an earlier release does not say what is left out. */
-function formatZone({ left_out_records: leftOut = [], ...fields }: Api.Zone): string {
+function formatZone({ left_out_records: leftOut, ...fields }: Api.Zone): string {
   const lines = leftOut.map(
     ({ id, name, type, reason }) =>
       `Transfers leave out ${name} ${type} (${id}): ${formatCell(reason)}`,
@@ -186,13 +179,6 @@ function deleteCommand(io: ProcessIo): Command {
     const target = { path: `${PATH}/{name}`, params: { name } } as const
     const zone = await client.call({ method: 'GET', ...target })
     const preview = async () => {
-      // These two checks are for an older server, which cannot try the deletion.
-      if (zone.record_count > 0)
-        throw new RefusedError(
-          409,
-          `zone ${zone.name} still has ${counted(zone.record_count, 'record')}; see ipam record list ${zone.name}`,
-        )
-      await requireNoKeys(client, zone.name)
       const lines = [`This would delete zone ${zone.name}, and its names would no longer resolve.`]
       return { answer: { deleted: zone }, lines }
     }

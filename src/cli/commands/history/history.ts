@@ -3,7 +3,6 @@
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
 import { escapeControls } from '../../../lib/index.js'
-import { nullIfUnsupported } from '../../api.js'
 import { type ConfirmOptions, checkOf, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
@@ -11,6 +10,7 @@ import { named } from '../../named-argument.js'
 import { type Column, isHumanReadable, show, showList } from '../../output/output.js'
 import { localTime, time } from '../../output/times.js'
 import { wholeNumber } from '../../parse.js'
+import { nullIfValueRefused } from '../../refusal-kinds.js'
 import { changesOf } from './watch.js'
 
 const LIMIT = 20
@@ -126,7 +126,7 @@ type AuditQuery = {
   readonly group_by?: 'revision'
 }
 
-/** @returns null if the node is too old for the query, or its search index is not ready; its plain list still works */
+/** @returns null if the node refuses a value, or its search index is not ready; its plain list still works */
 async function searchAudit(
   client: Client,
   query: AuditQuery,
@@ -134,7 +134,7 @@ async function searchAudit(
   try {
     return await client.call({ method: 'GET', path: '/api/v1/audit', query })
   } catch (error) {
-    return error instanceof RefusedError && error.status >= 500 ? null : nullIfUnsupported(error)
+    return error instanceof RefusedError && error.status >= 500 ? null : nullIfValueRefused(error)
   }
 }
 

@@ -1,7 +1,8 @@
 // ipam watch: prints changes live, starting at any revision, with no gaps or duplicates across reconnects.
+
 import { Command } from 'commander'
+import type { Api } from '../../../client/index.js'
 import { escapeControls } from '../../../lib/index.js'
-import type { WatchEvent } from '../../api.js'
 import { ChangeStream, type StreamOptions } from '../../change-stream.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { readCursor, writeCursor } from '../../cursor-file.js'
@@ -28,7 +29,7 @@ export function watchCommand(io: ProcessIo): Command {
     const cursor = cursorFile === undefined ? {} : await cursorOptions(cursorFile, io)
     const options = { from, security, ...cursor }
     const stream = new ChangeStream(client, options, event => print(event, output))
-    await stream.follow(cause => io.stderr(`${cause}; trying again\n`))
+    await stream.follow(() => io.stderr('connection lost; trying again\n'))
   })
 }
 
@@ -51,7 +52,7 @@ async function cursorOptions(path: string, io: ProcessIo): Promise<StreamOptions
   }
 }
 
-async function print(event: WatchEvent, output: Output): Promise<void> {
+async function print(event: Api.WatchEvent, output: Output): Promise<void> {
   if (output.format === 'json') output.write(`${JSON.stringify(event)}\n`)
   else if (output.format === 'yaml') {
     output.write('---\n')
@@ -60,11 +61,18 @@ async function print(event: WatchEvent, output: Output): Promise<void> {
   else output.write((await import('../../output/csv.js')).csvLine(cellsOf(event)))
 }
 
-function cellsOf({ time, revision, action, resource, user, details = '' }: WatchEvent): string[] {
+function cellsOf({
+  time,
+  revision,
+  action,
+  resource,
+  user,
+  details = '',
+}: Api.WatchEvent): string[] {
   return [time, revision, action, resource, user, details].map(cell => escapeControls(String(cell)))
 }
 
-async function describe(event: WatchEvent, { columns, paint }: Output): Promise<string> {
+async function describe(event: Api.WatchEvent, { columns, paint }: Output): Promise<string> {
   const { time, revision, action, resource, user, details = '' } = event
   const colour = /(released|expired|deleted|removed|failed)$/.test(action) ? 'bad' : 'good'
   const summary = `${escapeControls(details)}${changesOf(event)}`
@@ -78,7 +86,7 @@ async function describe(event: WatchEvent, { columns, paint }: Output): Promise<
 const HIDDEN_FIELDS: ReadonlySet<string> = new Set(['revision', 'updated_at'])
 
 /** The fields an update changed, e.g. ` (hostname: web-1 → web-2)`. */
-export function changesOf({ action, before, after }: WatchEvent): string {
+export function changesOf({ action, before, after }: Api.WatchEvent): string {
   if (!action.endsWith('_updated') || before === null || after === null) return ''
   const fields = [...new Set([...Object.keys(before), ...Object.keys(after)])]
   const changes = fields

@@ -2,7 +2,6 @@
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
 import { type Context, contextOf, type ProcessIo, withClientOptions } from '../../context.js'
-import { CommandError, exitCodes } from '../../errors.js'
 import { resolveAddress, TwoAddressesError } from '../../host-names.js'
 import { hostNetworkFields, showsHostNetwork } from '../../host-network.js'
 import { named } from '../../named-argument.js'
@@ -95,7 +94,7 @@ async function readTenure(
   const path = '/api/v1/addresses/{ip}/history'
   const answer = await client.call({ method: 'GET', path, params: { ip }, query: question })
   if ('state' in answer) return answer
-  throw new CommandError('the server is too old to say who had an address', exitCodes.refused)
+  throw new Error('The server answered a question about one time with a list of changes.')
 }
 
 type Lines = Readonly<Record<string, string>>
@@ -122,12 +121,11 @@ async function readRelationLines(
 ): Promise<Lines> {
   const path = '/api/v1/addresses/{ip}/related'
   try {
-    // An older server sends no DHCP settings.
     const {
       records,
       addresses,
       truncated,
-      dhcp_settings: settings = [],
+      dhcp_settings: settings,
     } = await client.call({
       method: 'GET',
       path,
@@ -150,7 +148,7 @@ async function readRelationLines(
       note: truncated ? 'only the first records, settings and addresses are shown' : '',
     }
   } catch (error) {
-    // An older server lacks the route, and a deleted VRF has only its history.
+    // A deleted VRF has only its history.
     if (error instanceof RefusedError && error.status === 404) return {}
     throw error
   }

@@ -67,14 +67,14 @@ async function readAffectedRows(
   return [...(await read('add')), ...(await read('change')), ...removed]
 }
 
-/** @returns null if the server cannot tell, because it is of an earlier release, busy, or short of disk space */
+/** @returns null if the server cannot tell, because it is busy or short of disk space */
 function readStayingRows(client: Client, id: string): Promise<readonly Row[] | null> {
   // Without a limit, all rows arrive in one response. Each page would rehearse the undo again.
   const query = { would_stay: true }
   return client
     .call({ method: 'GET', path: ROWS_PATH, params: { id }, query, timeoutMs: UPLOAD_TIMEOUT_MS })
     .catch(error => {
-      if (error instanceof RefusedError && [400, 429, 507].includes(error.status)) return null
+      if (error instanceof RefusedError && [429, 507].includes(error.status)) return null
       throw error
     })
 }

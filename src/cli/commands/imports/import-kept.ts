@@ -10,19 +10,15 @@ const SHOWN_MAX = 100
 
 type Import = Answer<'GET', '/api/v1/imports/{id}'>
 
-/** A server of an earlier release has neither the count nor the list. */
 export async function readKept(
   client: Client,
   { id, kept_addresses: count }: Import,
   isHuman: boolean,
 ): Promise<readonly Api.KeptAddress[]> {
-  if (!(count > 0)) return []
+  if (count === 0) return []
   if (!isHuman) return client.fetchAllPages(PATH, {}, { id })
-  const request = { method: 'GET', path: PATH, params: { id } } as const
-  const first = await client.call({ ...request, query: { limit: SHOWN_MAX } })
-  // Only a server that reports ranges accepts `grouped`.
-  if (first.every(one => one.range === undefined)) return first
-  return client.call({ ...request, query: { limit: SHOWN_MAX, grouped: true } })
+  const query = { limit: SHOWN_MAX, grouped: true }
+  return client.call({ method: 'GET', path: PATH, params: { id }, query })
 }
 
 export function keptText(shown: Import, kept: readonly Api.KeptAddress[]): string {

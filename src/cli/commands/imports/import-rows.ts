@@ -58,7 +58,6 @@ function columnsFor(
   return columns.map(column => (column.title === 'SHEET' ? { title, value: column.value } : column))
 }
 
-/** A server of an earlier release has neither the count nor the list. */
 export async function readLeftBehind(client: Client, { id, left_behind: count }: Import) {
   return count > 0 ? client.fetchAllPages('/api/v1/imports/{id}/left-behind', {}, { id }) : []
 }
@@ -165,7 +164,6 @@ function withPlainReason(row: Row): Row {
   return { ...row, reason: plainSentence(row.reason, row.reason_parts) }
 }
 
-/** A server of an earlier release sends no `unread_lines`. */
 function showUnread(
   output: Output,
   { summary: { unread = 0 }, unread_lines: lines }: Pick<Import, 'summary' | 'unread_lines'>,

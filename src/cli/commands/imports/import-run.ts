@@ -81,8 +81,8 @@ export function throwIfFaulty(findings: Findings): void {
   if (faults.length > 0) throw new CommandError(faults.join('; '), exitCodes.refused)
 }
 
-/** Only a source's run has this note. A server of an earlier release may send no `note_parts`. */
-export function isPartlyRead({ note_parts: notes = [] }: Findings): boolean {
+/** Only a source's run has this note. */
+export function isPartlyRead({ note_parts: notes }: Findings): boolean {
   return notes.flat().some(({ code }) => code === 'row-listing-incomplete')
 }
 

@@ -1,11 +1,10 @@
 // The options of `ipam import --source`, and the request that starts a source's run.
 import type { Command } from 'commander'
 import type { Answer, Client } from '../../../client/index.js'
-import type { ProcessIo } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { seconds } from '../../parse.js'
-import { type UploadOptions, uploadWith } from './import-upload.js'
-import { explainUnfinishedUpgrade, sourceName } from './source-support.js'
+import { formOf, type Source, type UploadOptions } from './import-upload.js'
+import { sourceName } from './source-support.js'
 
 const RUNS_PATH = '/api/v1/sources/{name}/runs'
 
@@ -53,9 +52,9 @@ export function requireSourceForItsOptions(options: SourceOptions): void {
 }
 
 /** Uploads the listing. The server stores a preview if there are changes, and otherwise records the run. */
-export function startRun(
-  { client, io }: { readonly client: Client; readonly io: ProcessIo },
-  listing: Parameters<typeof uploadWith>[1],
+export async function startRun(
+  client: Client,
+  listing: Source,
   options: UploadOptions & SourceOptions,
   { name, isPreview }: { readonly name: string; readonly isPreview: boolean },
 ): Promise<Run> {
@@ -66,11 +65,6 @@ export function startRun(
     force: options.force,
     preview: isPreview,
   }
-  return uploadWith(
-    form => client.call({ method: 'POST', path: RUNS_PATH, params: { name }, ...form }),
-    listing,
-    options,
-    io,
-    choices,
-  ).catch(explainUnfinishedUpgrade)
+  const form = await formOf(listing, options, choices)
+  return client.call({ method: 'POST', path: RUNS_PATH, params: { name }, ...form })
 }

@@ -1,7 +1,7 @@
 // Reads the files of `ipam import`, and uploads them with the options.
 import { type FileHandle, open } from 'node:fs/promises'
 import { basename } from 'node:path'
-import { type Answer, type Client, RefusedError } from '../../../client/index.js'
+import type { Answer, Client } from '../../../client/index.js'
 import {
   escapeControls,
   IMPORT_BYTES_MAX,
@@ -9,7 +9,7 @@ import {
   type UploadedInclude,
 } from '../../../lib/index.js'
 import type { ProcessIo } from '../../context.js'
-import { CommandError, exitCodes, UsageError } from '../../errors.js'
+import { UsageError } from '../../errors.js'
 import { collectIncludes } from '../../included-files.js'
 
 /** A large file takes a while to upload and parse. */
@@ -31,7 +31,7 @@ export type UploadOptions = {
   readonly root?: string
 }
 type NamedFile = { readonly name: string; readonly bytes: Uint8Array }
-type Source = NamedFile & {
+export type Source = NamedFile & {
   readonly included?: readonly UploadedInclude[]
   /** The other files of the same listing. */
   readonly further?: readonly NamedFile[]
@@ -66,45 +66,19 @@ export async function readSource(
   return { ...(files[0] as Source), further: files.slice(1) }
 }
 
-export function upload(
+export async function upload(
   client: Client,
   source: Source,
   options: UploadOptions,
-  io: ProcessIo,
 ): Promise<Import> {
-  const send = (form: Form): Promise<Import> =>
-    client.call({ method: 'POST', path: '/api/v1/imports', ...form })
-  return uploadWith(send, source, options, io)
+  return client.call({
+    method: 'POST',
+    path: '/api/v1/imports',
+    ...(await formOf(source, options)),
+  })
 }
 
-/**
- * A server of an earlier release refuses included files. It gets the main file alone, and lists the includes.
- * @param send posts the form to a route
- * @param furtherChoices the choices that only this route has
- */
-export async function uploadWith<Result>(
-  send: (form: Form) => Promise<Result>,
-  source: Source,
-  options: UploadOptions,
-  io: ProcessIo,
-  furtherChoices: object = {},
-): Promise<Result> {
-  try {
-    return await send(await formOf(source, options, furtherChoices))
-  } catch (error) {
-    const field: unknown = error instanceof RefusedError ? Object(error.body).field : undefined
-    if (field === 'files')
-      throw new CommandError(
-        'the server is too old to import several files together; upgrade it, or import them one by one',
-        exitCodes.refused,
-      )
-    if (field !== 'included') throw error
-    io.stderr('warning: no files are included, as the server is too old for that; upgrade it\n')
-    return send(await formOf({ ...source, included: [] }, options, furtherChoices))
-  }
-}
-
-/** The preview's note has room for a hundred short names, CSV has no notes, and an older server makes none. */
+/** The preview's note has room for a hundred short names, and CSV has no notes. */
 export function unlistedFilesText(
   { included = [] }: Source,
   shownNotes: Import['note_parts'] = [],
@@ -116,14 +90,14 @@ export function unlistedFilesText(
   return isListed ? '' : names.map(name => `included: ${escapeControls(name)}\n`).join('')
 }
 
-async function formOf(
+/** @param furtherChoices the choices that only one route has */
+export async function formOf(
   source: Source,
   options: UploadOptions,
-  furtherChoices: object,
+  furtherChoices: object = {},
 ): Promise<Form> {
   const { included = [], further = [] } = source
   const form = new FormData()
-  // An older server would silently ignore a repeated `file`, whereas it refuses `files`.
   const field = further.length === 0 ? 'file' : 'files'
   for (const { name, bytes } of [source, ...further]) form.append(field, new Blob([bytes]), name)
   const { vrf, encoding, existing, leases, outside, zones, dayOrder: day_order } = options

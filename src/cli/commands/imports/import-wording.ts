@@ -22,7 +22,7 @@ const wordings = new Map<string | null, Wording>([
   ],
 ])
 
-/** @param clauses the parts of `text`; an older server sends none */
+/** @param clauses the parts of `text` */
 export function plainSentence(text: string | null, clauses: readonly Clause[] = []): string {
   return clauses.reduce((sentence, clause) => {
     const wording = wordings.get(clause.code)

@@ -1,6 +1,6 @@
 // ipam import: previews a file's changes and applies them after confirmation, or undoes an import.
 import { Command, Option } from 'commander'
-import { type Client, RefusedError } from '../../../client/index.js'
+import type { Client } from '../../../client/index.js'
 import { caForOthers } from '../../connection/connection.js'
 import { promptLine } from '../../connection/password.js'
 import { contextOf, type ProcessIo, withColumnsOption } from '../../context.js'
@@ -150,10 +150,8 @@ export function importCommand(io: ProcessIo): Command {
           )
     const { source: name } = options
     const run =
-      name === undefined
-        ? null
-        : await startRun({ client, io }, listing, options, { name, isPreview })
-    const planned = run === null ? await upload(client, listing, options, io) : run.import
+      name === undefined ? null : await startRun(client, listing, options, { name, isPreview })
+    const planned = run === null ? await upload(client, listing, options) : run.import
     const noteParts = (planned ?? run)?.note_parts
     io.stderr(unlistedFilesText(listing, output.format === 'csv' ? [] : noteParts))
     if (planned !== null)
@@ -233,15 +231,9 @@ async function undoImport(
     )
 }
 
-/** A server of an earlier release does not know the filter. */
 async function stayingText(client: Client, id: string): Promise<string> {
   const query = { stayed: true }
-  const rows = await client
-    .call({ method: 'GET', path: ROWS_PATH, params: { id }, query })
-    .catch(error => {
-      if (error instanceof RefusedError && error.status === 400) return []
-      throw error
-    })
+  const rows = await client.call({ method: 'GET', path: ROWS_PATH, params: { id }, query })
   const note = stayingReservationsNote(id, rows)
   return rows
     .filter(({ reason_parts: parts }) => parts?.[0]?.code === 'row-stays')

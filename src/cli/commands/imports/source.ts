@@ -14,7 +14,7 @@ import { named } from '../../named-argument.js'
 import { type Column, formatFields, isHumanReadable, show, showList } from '../../output/output.js'
 import { localTime } from '../../output/times.js'
 import { SHOWN_ROWS_MAX } from './import-rows.js'
-import { entriesText, explainUnfinishedUpgrade, sourceName } from './source-support.js'
+import { entriesText, sourceName } from './source-support.js'
 
 const LIST_PATH = '/api/v1/sources'
 const PATH = '/api/v1/sources/{name}'
@@ -72,7 +72,7 @@ function listCommand(io: ProcessIo): Command {
   )
   return command.action(async () => {
     const { client, output } = contextOf(command, io)
-    const rows = await client.fetchAllPages(LIST_PATH).catch(explainUnfinishedUpgrade)
+    const rows = await client.fetchAllPages(LIST_PATH)
     const showsAges = isHumanReadable(output) && rows.length > 0
     await showList(output, {
       answer: rows,
@@ -137,9 +137,7 @@ function forgetCommand(io: ProcessIo): Command {
 }
 
 function readSource(client: Client, name: string): Promise<Api.Source> {
-  return client
-    .call({ method: 'GET', path: PATH, params: { name } })
-    .catch(explainUnfinishedUpgrade)
+  return client.call({ method: 'GET', path: PATH, params: { name } })
 }
 
 function describe(source: Api.Source, nowMs: number): string {

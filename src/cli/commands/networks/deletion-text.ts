@@ -28,12 +28,7 @@ export function deletedContentsLines(contents: Api.DeletedContents): string[] {
   ]
 }
 
-/** An older server sends no spellings. */
-export function spellingLines({
-  spellings = [],
-}: {
-  readonly spellings?: readonly string[]
-}): string[] {
+export function spellingLines({ spellings }: { readonly spellings: readonly string[] }): string[] {
   const labels = spellings.map(value => JSON.stringify(value)).join(', ')
   return labels === '' ? [] : [`The site's label is spelled ${labels}.`]
 }

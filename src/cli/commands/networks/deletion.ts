@@ -2,10 +2,8 @@
 import { Command } from 'commander'
 import { type Api, type ApiRequest, RefusedError } from '../../../client/index.js'
 import { escapeControls } from '../../../lib/index.js'
-import { isUnknownParameter, isUnknownPath } from '../../api.js'
 import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { type Context, contextOf, type ProcessIo, withClientOptions } from '../../context.js'
-import { CommandError, exitCodes } from '../../errors.js'
 import { named } from '../../named-argument.js'
 import { isHumanReadable, type Output, show } from '../../output/output.js'
 import { nonEmpty } from '../../parse.js'
@@ -99,9 +97,6 @@ export function explainDeletionRefusal(
   adviseOnLeases: (body: LeaseFields) => string = () =>
     'If the devices are gone, add --with-contents --force.',
 ): never {
-  if (isUnknownPath(error)) throw tooOld('ipam site delete')
-  if (isUnknownParameter(error, 'with_contents')) throw tooOld('--with-contents')
-  if (isUnknownParameter(error, 'force')) throw tooOld('--force')
   if (!(error instanceof RefusedError) || !isHumanReadable(output)) throw error
   const { status, message, path, body, reason } = error
   const isAboutLeases = reason === 'lease-in-the-way' || reason === 'scope-enabled'
@@ -110,7 +105,7 @@ export function explainDeletionRefusal(
   throw new RefusedError(status, `${message} ${advice}`, path, body, reason)
 }
 
-/** A cluster that cannot force a deletion does not say which scopes are enabled either. */
+/** If the deletion cannot be forced, the refusal does not say which scopes are enabled. */
 function leaseAdvice({ reason, cidr, enabled_scopes: scopes }: LeaseFields): string {
   if (scopes === undefined)
     return `If DHCP is still enabled there, stop the renewals with "ipam dhcp disable ${cidr}".`
@@ -119,11 +114,4 @@ function leaseAdvice({ reason, cidr, enabled_scopes: scopes }: LeaseFields): str
     ...(scopes.length > 0 ? [`To disable DHCP, run ${commands}.`] : []),
     ...(reason === 'lease-in-the-way' ? ['To force the deletion, add --force.'] : []),
   ].join(' ')
-}
-
-function tooOld(feature: string): CommandError {
-  return new CommandError(
-    `this server is too old for ${feature}; nothing was changed`,
-    exitCodes.refused,
-  )
 }

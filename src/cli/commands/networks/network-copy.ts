@@ -1,10 +1,9 @@
 // ipam network copy: previews the copy of networks to other addresses, asks, and applies it as an import.
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
-import { isUnknownPath } from '../../api.js'
 import { askToGoOn, type ConfirmOptions, canAsk, withConfirmOptions } from '../../confirm.js'
 import { type Context, contextOf, type ProcessIo, withClientOptions } from '../../context.js'
-import { CommandError, exitCodes, UsageError } from '../../errors.js'
+import { UsageError } from '../../errors.js'
 import { named } from '../../named-argument.js'
 import { readNetwork, resolveNetworkId } from '../../names.js'
 import { isHumanReadable } from '../../output/output.js'
@@ -90,12 +89,7 @@ async function requestOf(
 
 function plan(client: Client, body: Api.NetworkCopy): Promise<Import> {
   const path = '/api/v1/networks/copy'
-  return client.call({ method: 'POST', path, body, timeoutMs: UPLOAD_TIMEOUT_MS }).catch(error => {
-    // An older server takes `copy` for the id of a network, which has no POST.
-    const isTooOld = isUnknownPath(error) || (error instanceof RefusedError && error.status === 405)
-    if (!isTooOld) throw error
-    throw new CommandError('this server is too old to copy networks', exitCodes.refused)
-  })
+  return client.call({ method: 'POST', path, body, timeoutMs: UPLOAD_TIMEOUT_MS })
 }
 
 /** If the cluster is lost on the way, the user needs the import's id. */

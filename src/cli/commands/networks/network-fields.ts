@@ -1,7 +1,6 @@
 // The options that `ipam network add` and `edit` share, and the fields that they set.
 import type { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
-import { isUnknownParameter } from '../../api.js'
 import { textOrNull, wholeNumber } from '../../parse.js'
 import { type DetailOptions, detailsOf, withDetailOptions } from '../details.js'
 import { readVlansCalled } from '../pools/vlan-lookup.js'
@@ -93,14 +92,9 @@ export async function findVlan(
   throw new RefusedError(409, `there are several VLANs ${text}: ${matches}; give one of these`)
 }
 
-/** The names of its VLAN pools. An older server knows of none. */
+/** The names of its VLAN pools. */
 export async function poolsOfSite(client: Client, site: string | undefined): Promise<string[]> {
   if (site === undefined) return []
-  try {
-    const pools = await client.fetchAllPages('/api/v1/number-pools', { kind: 'vlan', site })
-    return pools.map(({ name }) => name)
-  } catch (error) {
-    if (isUnknownParameter(error, 'site')) return []
-    throw error
-  }
+  const pools = await client.fetchAllPages('/api/v1/number-pools', { kind: 'vlan', site })
+  return pools.map(({ name }) => name)
 }

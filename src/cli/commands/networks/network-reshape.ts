@@ -1,7 +1,6 @@
 // ipam network resize, split, merge, move, delete: each shows its dry run and asks first.
 import { Command, Option } from 'commander'
 import type { Api, ApiRequest, Client } from '../../../client/index.js'
-import { isUnknownParameter } from '../../api.js'
 import { type ConfirmOptions, canAsk, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { CommandError, exitCodes, UsageError } from '../../errors.js'
@@ -37,13 +36,12 @@ async function begin(command: Command, io: ProcessIo, name: string) {
     mayGoOn(
       { io, output },
       options,
-      async () => previewOf(await dryRun().catch(explainRefusal), await readNetwork(client, id)),
+      async () => previewOf(await dryRun(), await readNetwork(client, id)),
       null,
     )
   /** Settles what follows, and then asks. @returns the request that was agreed to; null after a dry run */
   const agreeOn = async <Request extends Reshaping>(plain: Request): Promise<Request | null> => {
     const carry = await chooseCarry(command, io, plain)
-    // An older server refuses the field, even if it is empty.
     const request = carry.length === 0 ? plain : { ...plain, body: { ...plain.body, carry } }
     let shown: Promise<Api.DryRun> | undefined
     if (!(await isAgreed(() => (shown ??= dryRunOf(client, request))))) return null
@@ -82,24 +80,8 @@ async function chooseCarry(
 ): Promise<readonly CarryKind[]> {
   const { carry, yes, dryRun } = command.opts<Options>()
   if (carry || yes || dryRun || !canAsk(io)) return carry ?? []
-  try {
-    // This dry run warns of what stays behind, which the answers may make untrue.
-    return await askWhatFollows(io, await dryRunOf(silentClientOf(command, io), request))
-  } catch (error) {
-    if (isUnknownParameter(error, 'dry_run')) return []
-    throw error
-  }
-}
-
-/** The server speaks of its fields; the user needs the flags. */
-function explainRefusal(error: unknown): never {
-  for (const [field, flag] of Object.entries({ carry: '--carry', to_parent: '--to-parent' }))
-    if (isUnknownParameter(error, field))
-      throw new CommandError(
-        `this server is too old for ${flag}; nothing was changed`,
-        exitCodes.refused,
-      )
-  throw error
+  // This dry run warns of what stays behind, which the answers may make untrue.
+  return askWhatFollows(io, await dryRunOf(silentClientOf(command, io), request))
 }
 
 function resizeCommand(io: ProcessIo): Command {
@@ -114,7 +96,7 @@ function resizeCommand(io: ProcessIo): Command {
     if (request === null) return
     await show(
       output,
-      await client.call(request).catch(explainRefusal),
+      await client.call(request),
       network => `Network ${name} is ${network.cidr} now.`,
     )
   })
@@ -135,7 +117,7 @@ function splitCommand(io: ProcessIo): Command {
       body: { prefix_length: prefixLength },
     } as const)
     if (request === null) return
-    const answer = await client.call(request).catch(explainRefusal)
+    const answer = await client.call(request)
     await show(output, answer, parts => `Split into ${parts.map(({ cidr }) => cidr).join(', ')}.`)
   })
 }
@@ -153,7 +135,7 @@ function mergeCommand(io: ProcessIo): Command {
     if (request === null) return
     await show(
       output,
-      await client.call(request).catch(explainRefusal),
+      await client.call(request),
       network => `Merged into ${network.cidr} (${network.id}).`,
     )
   })
@@ -169,7 +151,7 @@ function moveCommand(io: ProcessIo): Command {
     const path = '/api/v1/networks/{id}/move'
     const request = await agreeOn({ method: 'POST', path, params, body: { vrf: to } } as const)
     if (request === null) return
-    const answer = await client.call(request).catch(explainRefusal)
+    const answer = await client.call(request)
     await show(output, answer, network => `Network ${network.cidr} is in VRF ${network.vrf} now.`)
   })
 }
@@ -206,7 +188,7 @@ function deleteCommand(io: ProcessIo): Command {
       })
     const advise = (error: unknown): never => explainDeletionRefusal(error, output)
     if (!(await isAgreed(() => client.dryRun(request).catch(advise)))) return
-    await client.call(request).catch(advise).catch(explainRefusal)
+    await client.call(request).catch(advise)
     await show(output, { deleted: params.id }, () => `Network ${name} deleted.`)
   })
 }

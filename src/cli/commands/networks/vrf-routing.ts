@@ -1,9 +1,6 @@
 // The options and columns for a VRF's route distinguisher (RD) and route targets.
 import { type Command, Option } from 'commander'
 import type { Api } from '../../../client/index.js'
-import { rdIn, type TargetDirection, targetsIn } from '../../../lib/index.js'
-import { isUnknownParameter } from '../../api.js'
-import { CommandError, exitCodes } from '../../errors.js'
 import type { Column } from '../../output/output.js'
 import { textOrNull } from '../../parse.js'
 
@@ -58,33 +55,20 @@ export function routingOf(options: RoutingOptions) {
   }
 }
 
-export function explainOlderServer(error: unknown): never {
-  if (!Object.keys(routingOf({})).some(field => isUnknownParameter(error, field))) throw error
-  throw new CommandError(
-    'this server is too old to set route distinguishers and targets; nothing was changed',
-    exitCodes.refused,
-  )
-}
-
-/** An older server sends the values only as custom fields. */
-function targetsOf(vrf: Api.Vrf, direction: TargetDirection): readonly string[] {
-  return vrf[`${direction}_targets`] ?? targetsIn(vrf.custom_fields, direction)
-}
-
-function rdText({ rd, rd_shared: isShared, custom_fields: fields }: Api.Vrf): string | null {
-  return isShared ? `${rd} (shared)` : (rd ?? rdIn(fields))
+function rdText({ rd, rd_shared: isShared }: Api.Vrf): string | null {
+  return isShared ? `${rd} (shared)` : (rd ?? null)
 }
 
 export const routingColumns: readonly Column<Api.Vrf>[] = [
   { title: 'RD', value: rdText, sparse: true },
-  { title: 'IMPORT', value: vrf => targetsOf(vrf, 'import'), sparse: true, text: true },
-  { title: 'EXPORT', value: vrf => targetsOf(vrf, 'export'), sparse: true, text: true },
+  { title: 'IMPORT', value: vrf => vrf.import_targets, sparse: true, text: true },
+  { title: 'EXPORT', value: vrf => vrf.export_targets, sparse: true, text: true },
 ]
 
 export function routingFields(vrf: Api.Vrf): object {
   return {
     rd: rdText(vrf),
-    import_targets: targetsOf(vrf, 'import'),
-    export_targets: targetsOf(vrf, 'export'),
+    import_targets: vrf.import_targets ?? [],
+    export_targets: vrf.export_targets ?? [],
   }
 }

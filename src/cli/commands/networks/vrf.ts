@@ -14,7 +14,6 @@ import { type Column, formatFields, show, showList } from '../../output/output.j
 import { textOrNull } from '../../parse.js'
 import { requireChange } from '../details.js'
 import {
-  explainOlderServer,
   type RoutingOptions,
   routingColumns,
   routingFields,
@@ -52,7 +51,7 @@ function addCommand(io: ProcessIo): Command {
   return withRoutingOptions(command).action(async (name: string, options: VrfOptions) => {
     const { client, output } = contextOf(command, io)
     const body = { name, description: options.description, ...routingOf(options) }
-    const answer = await client.call({ method: 'POST', path: PATH, body }).catch(explainOlderServer)
+    const answer = await client.call({ method: 'POST', path: PATH, body })
     await show(
       output,
       answer,
@@ -100,14 +99,12 @@ function editCommand(io: ProcessIo): Command {
       ...routingOf(options),
     })
     const { id } = await findVrf(client, name)
-    const answer = await client
-      .call({
-        method: 'PATCH',
-        path: `${PATH}/{id}`,
-        params: { id },
-        body,
-      })
-      .catch(explainOlderServer)
+    const answer = await client.call({
+      method: 'PATCH',
+      path: `${PATH}/{id}`,
+      params: { id },
+      body,
+    })
     await show(output, answer, vrf => `VRF ${vrf.name} changed.${routingText(vrf, options)}`)
   })
 }

@@ -1,6 +1,6 @@
-// Reads VLANs with the server's filters, or pool by pool from a server that has none.
+// Reads VLANs with the server's filters.
 import type { Api, Client } from '../../../client/index.js'
-import { nullIfUnsupported } from '../../api.js'
+import { nullIfValueRefused } from '../../refusal-kinds.js'
 
 type Vlan = Api.NumberClaim
 type Filter = {
@@ -13,8 +13,8 @@ type Filter = {
 const VLAN_NUMBER_MAX = 4094
 
 /** The VLANs of all pools, by pool and age. */
-export async function readVlans(client: Client): Promise<readonly Vlan[]> {
-  return (await readFiltered(client, {})) ?? readPoolByPool(client)
+export function readVlans(client: Client): Promise<readonly Vlan[]> {
+  return readFiltered(client, {})
 }
 
 export function readVlansOfPool(client: Client, name: string): Promise<readonly Vlan[]> {
@@ -31,8 +31,7 @@ export async function readVlansCalled(client: Client, text: string): Promise<Vla
     [id, name, value, `${pool}/${value}`, `${pool}/${name}`].includes(text)
   const found = new Map<string, Vlan>()
   for (const filter of filtersFor(text)) {
-    const vlans = await readFiltered(client, filter)
-    if (vlans === null) return (await readPoolByPool(client)).filter(isCalled)
+    const vlans = (await readFiltered(client, filter).catch(nullIfValueRefused)) ?? []
     for (const vlan of vlans.filter(isCalled)) found.set(vlan.id, vlan)
   }
   return [...found.values()]
@@ -52,17 +51,7 @@ function numberOrName(text: string): Filter[] {
   return isNumber ? [{ value: Number(text) }, { name: text }] : [{ name: text }]
 }
 
-async function readFiltered(client: Client, filter: Filter): Promise<readonly Vlan[] | null> {
+async function readFiltered(client: Client, filter: Filter): Promise<readonly Vlan[]> {
   const query = { ...filter, bare: false }
-  const answer = await client
-    .call({ method: 'GET', path: '/api/v1/vlans', query })
-    .catch(nullIfUnsupported)
-  return answer?.vlans ?? null
-}
-
-async function readPoolByPool(client: Client): Promise<Vlan[]> {
-  const vlans: Vlan[] = []
-  for (const { name } of await client.fetchAllPages('/api/v1/number-pools', { kind: 'vlan' }))
-    vlans.push(...(await readVlansOfPool(client, name)))
-  return vlans
+  return (await client.call({ method: 'GET', path: '/api/v1/vlans', query })).vlans
 }

@@ -2,7 +2,6 @@
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
 import { escapeControls } from '../../../lib/index.js'
-import { isUnknownPath, nullIfUnsupported } from '../../api.js'
 import { type ConfirmOptions, checkOf, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
@@ -84,19 +83,10 @@ function listCommand(io: ProcessIo): Command {
   })
 }
 
-/** VLAN numbers that are set on networks without coming from a pool. An older server cannot list them. */
+/** VLAN numbers that are set on networks without coming from a pool. */
 async function readBareNumbers(client: Client): Promise<ListedVlan[]> {
-  try {
-    const request = { method: 'GET', path: '/api/v1/vlans' } as const
-    const filtered = await client
-      .call({ ...request, query: { bare: true } })
-      .catch(nullIfUnsupported)
-    const { bare_numbers: numbers } = filtered ?? (await client.call(request))
-    return numbers.map(number => ({ ...number, name: '(number only)' }))
-  } catch (error) {
-    if (isUnknownPath(error)) return []
-    throw error
-  }
+  const answer = await client.call({ method: 'GET', path: '/api/v1/vlans', query: { bare: true } })
+  return answer.bare_numbers.map(number => ({ ...number, name: '(number only)' }))
 }
 
 function showCommand(io: ProcessIo): Command {

@@ -4,7 +4,6 @@ import { Command } from 'commander'
 import { type Client, RefusedError, UnreachableError } from '../../../client/index.js'
 import { escapeControls } from '../../../lib/index.js'
 import {
-  isOverlapping,
   parseTargets,
   type Report,
   Reporter,
@@ -15,7 +14,6 @@ import {
   snmpAccessOf,
   type Target,
 } from '../../../scan/index.js'
-import { nullIfUnsupported } from '../../api.js'
 import { counted } from '../../confirm.js'
 import { promptLine } from '../../connection/password.js'
 import { type Context, contextOf, type ProcessIo, withClientOptions } from '../../context.js'
@@ -96,7 +94,7 @@ async function offerNetworks({ client, io, options, vrf }: Job, { yes }: Flags):
   }
 }
 
-/** The targets that no network touches. An older server may have to send its whole list. */
+/** The targets that no network touches. */
 async function unplanned(
   client: Client,
   targets: readonly Target[],
@@ -113,11 +111,7 @@ async function unplanned(
   const found: Target[] = []
   for (const target of targets) {
     if (await hasNetwork({ cidr: target.text })) continue
-    const isInside = await hasNetwork({ contains: target.text }).catch(nullIfUnsupported)
-    if (isInside === null) {
-      const networks = await client.fetchAllPages(NETWORKS_PATH, { vrf })
-      return targets.filter(one => !networks.some(network => isOverlapping(one, network.cidr)))
-    }
+    const isInside = await hasNetwork({ contains: target.text })
     if (!isInside && !(await hasNetwork({ parent: target.text }))) found.push(target)
   }
   return found

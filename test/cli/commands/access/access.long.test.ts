@@ -1,8 +1,4 @@
-// Tests the commands for teams, grants and narrowed tokens, and what a member can do from the command line.
-import { once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { createServer, request } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Test } from 'tap'
@@ -135,27 +131,4 @@ t.test('a service account gets a narrowed token, which is read from a file', asy
     [`list --token a --token-file ${file}`, /not both/, 2],
   )
   await admin([`--token-file ${file} user list`, /403/, 1])
-})
-
-t.test('login and token work with a server that has no /api/v1/tokens', async t => {
-  const { office, as } = await start(t)
-  const older = createServer((incoming, response) => {
-    const path = incoming.url?.replace(/^\/api\/v1\/(tokens|logins)/, '/api/v1/unknown')
-    const { method, headers } = incoming
-    const forwarded = request(office.harness.url + path, { method, headers }, answer =>
-      answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
-    )
-    incoming.pipe(forwarded)
-  })
-  await once(older.listen(0, '127.0.0.1'), 'listening')
-  t.teardown(() => void older.close().closeAllConnections())
-  await as({ IPAM_SERVER: `http://127.0.0.1:${(older.address() as AddressInfo).port}` })(
-    ['login --browser', /too old for --browser/, 1],
-    ['login -u manager'],
-    ['token create -u manager --level view', /too old for --scope/, 1],
-    ['token create -u manager', /^ipam_/],
-    ['token revoke pt_2'],
-    ['__names tokens', /^pt_1\n$/],
-    ['logout', /its token revoked/],
-  )
 })

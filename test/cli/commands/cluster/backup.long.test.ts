@@ -8,7 +8,6 @@ import type { Test } from 'tap'
 import { BackupReader } from '../../../../src/backup/index.js'
 import { createProgram, runProgram } from '../../../../src/cli/index.js'
 import { localCommands } from '../../../../src/cli/local/index.js'
-import { GatewayError } from '../../../../src/gateway/index.js'
 import type { Command } from '../../../../src/ledger/index.js'
 import { tryRestore } from '../../../../src/node/index.js'
 import { openDatabase } from '../../../../src/store/open.js'
@@ -142,18 +141,6 @@ t.test('the cluster hears of a backup that was checked, and of no other', async 
   t.match(await ipam(harness, ['cluster', 'status']), {
     out: /Last backup: .*, not checked\. Last checked backup: \d{4}-/,
   })
-})
-
-t.test('a cluster that is held before notes of backups misses none', async t => {
-  const { harness, file } = await setUp(t, undefined, 16)
-  harness.gateway.beforeSubmit = async () => {
-    throw new GatewayError('version-gate', 'known', 'the upgrade is held')
-  }
-  const { code, err } = await ipam(harness, ['backup', file])
-  t.same([code, err], [0, ''])
-  const { out } = await ipam(harness, ['cluster', 'status'])
-  t.match(out, /voters answer/)
-  t.notMatch(out, /backup/)
 })
 
 t.test('a backup that cannot be converted for a rollback is delivered with a warning', async t => {

@@ -1,5 +1,3 @@
-// Tests that a request for a non-voting node never results in a voter, and that other requests stay as released.
-import { GatewayError } from '../../../../src/gateway/index.js'
 import { type Harness, startHarness } from '../../../http/harness.js'
 import { ipam } from '../../../support/command-line.js'
 import { t } from '../../../support/tap.js'
@@ -25,20 +23,4 @@ t.test('correcting an address neither changes nor ignores the voting setting', a
     { raftAddress: 'typo4:5001' },
     { raftAddress: 'n5:5001', nonVoting: true },
   ])
-})
-
-t.test('during an upgrade, the commands fail instead of retrying', async t => {
-  const harness = await startHarness(t)
-  harness.gateway.failure = new GatewayError('version-gate', 'known', 'a node is too old')
-  for (const line of [
-    'add 4 n4:5001 --no-vote',
-    'replace 1 4 a:1 --no-vote',
-    'promote 1',
-    'demote 1',
-  ])
-    t.match(
-      await cluster(harness, line),
-      { code: 1, err: /1.5.0 or later.*Nothing was changed/ },
-      line,
-    )
 })

@@ -1,4 +1,4 @@
-// Tests `ipam dhcp why` for a member, and against a server of 1.2.
+// Tests `ipam dhcp why` for people, programs and members.
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -12,17 +12,14 @@ const row = {
   ...{ message: 'request', answer: 'ack', ip: '10.1.0.100', sentence: 'It was free.' },
 }
 
-/** A server that knows these parameters, and gives this answer. */
-async function serve(t: Test, known: readonly string[], answer: object) {
+/** A server that gives this answer. */
+async function serve(t: Test, answer: object) {
   const queries: string[] = []
   const server = createServer((request, response) => {
     const { searchParams } = new URL(request.url ?? '', 'http://127.0.0.1')
     queries.push([...searchParams.keys()].join())
-    const unknown = [...searchParams.keys()].find(name => !known.includes(name))
-    const message = `Unknown query parameter "${unknown}"; known here: ${known.join(', ')}.`
-    const refusal = { code: 400, message, reason: 'invalid', field: unknown, known }
-    response.writeHead(unknown ? 400 : 200, { 'content-type': 'application/json' })
-    response.end(JSON.stringify(unknown ? refusal : { unreachable_nodes: [], ...answer }))
+    response.writeHead(200, { 'content-type': 'application/json' })
+    response.end(JSON.stringify({ unreachable_nodes: [], ...answer }))
   }).listen(0, '127.0.0.1')
   await once(server, 'listening')
   t.teardown(() => void server.close())
@@ -30,11 +27,9 @@ async function serve(t: Test, known: readonly string[], answer: object) {
   return { queries, why: (...args: string[]) => ipam(['dhcp', 'why', ...args], { IPAM_SERVER }) }
 }
 
-const KNOWN = ['mac', 'limit', 'per', 'hostname', 'failures']
-
 t.test('people get a row for each packet, and programs one for each node', async t => {
-  const decisions = [{ ...row, hostname: 'laptop-1', node_ids: [1, 2, 3] }]
-  const { why, queries } = await serve(t, KNOWN, { decisions, only_own_networks: false })
+  const decisions = [{ ...row, hostname: 'laptop-1', node_ids: [1, 2, 3], rules: [], rule: null }]
+  const { why, queries } = await serve(t, { decisions, only_own_networks: false })
   const line = `${MAC} laptop-1  node 2 (heard by 1, 2, 3), 10.1.0.0/24  REQUEST -> ACK`
   t.match((await why('laptop-1')).out, line)
   await why('--failures')
@@ -43,15 +38,8 @@ t.test('people get a row for each packet, and programs one for each node', async
 })
 
 t.test('a member is told what she sees, and is not sent to the cable', async t => {
-  const { why } = await serve(t, KNOWN, { decisions: [], only_own_networks: true })
+  const { why } = await serve(t, { decisions: [], only_own_networks: true })
   const { out, err } = await why(MAC)
   t.notMatch(out, 'cable')
   t.match(err, 'only the decisions of your own networks')
-})
-
-t.test('a server of 1.2 is asked what it knows', async t => {
-  const { why } = await serve(t, ['mac', 'limit'], { decisions: [row] })
-  t.match(await why(MAC), { code: 0, out: `${MAC}  node 2, 10.1.0.0/24  REQUEST -> ACK` })
-  for (const argument of ['laptop-1', '--failures'])
-    t.match(await why(argument), { code: 2, err: 'too old' })
 })

@@ -1,6 +1,5 @@
 // Tests that `ipam watch` describes each change, and resumes after a lost connection.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { createServer as createHttpServer } from 'node:http'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -100,17 +99,6 @@ t.test('damaged history is read from the next server, or reported if there is no
   t.match(alone, { out: /^$/, err: /history on this node is damaged; ask another node/ })
 })
 
-/** Refuses `security` as 1.5.0 does. */
-async function startOldNode(t: Test): Promise<string> {
-  const server = createHttpServer((_, response) => {
-    const refusal = { error: 'Unknown query parameter', field: 'security', known: ['from'] }
-    response.writeHead(400).end(JSON.stringify(refusal))
-  })
-  await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
-  t.teardown(() => server.close())
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-}
-
 function temporaryFile(t: Test): string {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-cursor-'))
   t.teardown(() => rmSync(directory, { recursive: true }))
@@ -121,22 +109,19 @@ async function untilSaved(path: string, revision: number): Promise<void> {
   while (!readFileSync(path, 'utf8').startsWith(`${revision}.`)) await sleep(10)
 }
 
-t.test('--security skips nodes that are too old, also after a lost connection', async t => {
+t.test('--security shows security events, also after a lost connection', async t => {
   const office = await startOffice(t)
   const cursor = temporaryFile(t)
   writeFileSync(cursor, '')
   const args = ['--security', '--token', await office.token('admin'), '--cursor-file', cursor]
-  const old = await startOldNode(t)
-  const alone = await watch(old, args, 1)
-  t.match(alone, { code: 1, out: /^$/, err: /^error: .* cannot send security events/ })
   const proxy = await startProxy(t, office.harness.port)
-  const watching = watch(`${old},${proxy.url}`, args, 1)
+  const watching = watch(proxy.url, args, 1)
   await untilSaved(cursor, office.harness.gateway.store.appliedIndex())
   for (const socket of proxy.sockets) socket.destroy()
   await office.login('reader', 'wrong')
   const { out, err } = await watching
   t.match(out, /sign_in_failed .* Failed sign-in as reader from 127\.0\.0\.1\n$/)
-  t.match(err, /cannot send security.*\nconnection lost.*\n.*cannot send security/)
+  t.match(err, /connection lost/)
 })
 
 t.test('--cursor-file resumes after the last event that was written', async t => {

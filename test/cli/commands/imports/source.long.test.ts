@@ -1,11 +1,6 @@
-// `ipam import --source`, `--check` and `ipam source`, against a real HTTP server.
-import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
-import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import type { Test } from 'tap'
-import { SOURCE_VERSION } from '../../../../src/ledger/index.js'
 import { temporaryDirectory } from '../../../store/support.js'
 import { ipam } from '../../../support/command-line.js'
 import { startImportServer } from '../../../support/import-server.js'
@@ -197,22 +192,4 @@ t.test('options that make no sense are refused with the cause', async t => {
     [`${run} --source AWS/prod`, 1, /AWS\/prod/],
     ['network list', 0, /^No networks/],
   )
-})
-
-t.test('a held upgrade and an older node are named as the cause', async t => {
-  const unfinished = /once the upgrade of every node is finished/
-  const { check } = await start(t, SOURCE_VERSION - 1)
-  await check(
-    ['import networks.csv --source git --yes', 1, unfinished],
-    ['import networks.csv --yes', 0],
-  )
-  const older = createServer((request, response) => {
-    const refusal = JSON.stringify({ reason: 'no-such-path' })
-    request.resume().on('end', () => response.writeHead(404, { connection: 'close' }).end(refusal))
-  })
-  await once(older.listen(0, '127.0.0.1'), 'listening')
-  t.teardown(() => older.close())
-  const checkOlder = commandLine(t, `http://127.0.0.1:${(older.address() as AddressInfo).port}`)
-  for (const line of ['import one.csv --source git', 'source list', 'source forget git'])
-    await checkOlder([line, 1, unfinished])
 })
