@@ -69,7 +69,7 @@ export function ownAddresses(): { address: string; mac: string; cidr: string | n
   )
 }
 
-export function isOverlapping(cidr: Cidr, text: string): boolean {
+function isOverlapping(cidr: Cidr, text: string): boolean {
   const other = parseCidr(text)
   return !('reason' in other) && overlap(cidr, other)
 }

@@ -23,7 +23,7 @@ const columns: readonly Column<Token>[] = [
 /** Shown only if a token is narrowed. */
 const narrowingColumns: readonly Column<Token>[] = [
   { title: 'LEVEL', value: token => token.level },
-  { title: 'SCOPES', value: token => token.scopes?.map(scopeText), text: true },
+  { title: 'SCOPES', value: token => token.scopes.map(scopeText), text: true },
 ]
 
 export function tokenCommand(io: ProcessIo): Command {

@@ -38,7 +38,7 @@ function probingText({ probing, served_by, unprobed_offers: count }: Api.DhcpSco
 
 /** A sentence for each thing that the operator should know. */
 export function notesOf(scope: Api.DhcpScope): string[] {
-  const { cidr, not_served_reason: reason, unsure_until: until, fill, free, probing } = scope
+  const { cidr, not_served_reason: reason, unsure_until: until, fill, probing } = scope
   const meanwhile =
     probing === 'on' ? 'new clients get only probed addresses' : 'new clients may have to wait'
   const ranges = scope.fill_rule
@@ -49,7 +49,7 @@ export function notesOf(scope: Api.DhcpScope): string[] {
     : [
         reason && `However, clients get no answer. ${reason}`,
         fill === 'full' && `${ranges} are full: a new client gets no address.`,
-        fill === 'nearly-full' && `${ranges} are nearly full: ${scope.fill_free ?? free} left.`,
+        fill === 'nearly-full' && `${ranges} are nearly full: ${scope.fill_free} left.`,
       ]
   return [
     ...service,

@@ -34,7 +34,7 @@ export function whyCommand(io: ProcessIo): Command {
     const query: Query = {
       ...(who !== undefined && (NO_HOSTNAME.test(who.trim()) ? { mac: who } : { hostname: who })),
       ...(failures && { failures }),
-      // Programs get a row for each node, as they always have.
+      // Programs get a row for each node.
       ...(isHumanReadable(output) && { per: 'packet' }),
       limit,
     }

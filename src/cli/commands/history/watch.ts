@@ -61,19 +61,12 @@ async function print(event: Api.WatchEvent, output: Output): Promise<void> {
   else output.write((await import('../../output/csv.js')).csvLine(cellsOf(event)))
 }
 
-function cellsOf({
-  time,
-  revision,
-  action,
-  resource,
-  user,
-  details = '',
-}: Api.WatchEvent): string[] {
+function cellsOf({ time, revision, action, resource, user, details }: Api.WatchEvent): string[] {
   return [time, revision, action, resource, user, details].map(cell => escapeControls(String(cell)))
 }
 
 async function describe(event: Api.WatchEvent, { columns, paint }: Output): Promise<string> {
-  const { time, revision, action, resource, user, details = '' } = event
+  const { time, revision, action, resource, user, details } = event
   const colour = /(released|expired|deleted|removed|failed)$/.test(action) ? 'bad' : 'good'
   const summary = `${escapeControls(details)}${changesOf(event)}`
   const line = `${time}  ${String(revision).padStart(8)}  ${action.padEnd(22)}  ${resource}  ${escapeControls(user)}  ${summary}`

@@ -21,7 +21,7 @@ export async function previewDiffers(
   if (steps > 0) return true
   if (summary['left-out'] === 0) return false
   const rows = await client.fetchAllPages(ROWS_PATH, { result: 'left-out' }, { id })
-  return rows.some(row => row.reason_parts?.some(({ code }) => DIFFERENCES.includes(code)))
+  return rows.some(row => row.reason_parts.some(({ code }) => DIFFERENCES.includes(code)))
 }
 
 export function differenceError(): CommandError {

@@ -45,7 +45,7 @@ export function keptText(shown: Import, kept: readonly Api.KeptAddress[]): strin
 /** @param staying all rows that an undo leaves in place @returns null if no reservation stays with them */
 export function stayingReservationsNote(id: string, staying: readonly Row[]): string | null {
   const count = staying.filter(({ reason_parts: parts }) =>
-    parts?.some(({ code }) => code === 'row-reservations-stay'),
+    parts.some(({ code }) => code === 'row-reservations-stay'),
   ).length
   if (count === 0) return null
   return `The import reservations in ${counted(count, 'network')} stay. To free them: ipam import --free ${id}`

@@ -138,7 +138,7 @@ function notableCount(summary: Import['summary']): number {
 
 function notesText({ notes, note_parts: parts }: Pick<Import, 'notes' | 'note_parts'>): string {
   return notes
-    .map((note, index) => `${escapeControls(plainSentence(note, parts?.[index]))}\n`)
+    .map((note, index) => `${escapeControls(plainSentence(note, parts[index]))}\n`)
     .join('')
 }
 

@@ -236,7 +236,7 @@ async function stayingText(client: Client, id: string): Promise<string> {
   const rows = await client.call({ method: 'GET', path: ROWS_PATH, params: { id }, query })
   const note = stayingReservationsNote(id, rows)
   return rows
-    .filter(({ reason_parts: parts }) => parts?.[0]?.code === 'row-stays')
+    .filter(({ reason_parts: parts }) => parts[0]?.code === 'row-stays')
     .slice(0, SHOWN_ROWS_MAX)
     .map(
       row =>
