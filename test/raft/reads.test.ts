@@ -117,6 +117,20 @@ t.test(
   },
 )
 
+t.test('a late reply does not release a caller who arrived just before the retry', async t => {
+  const { reads, contextAt } = createReads()
+  reads.leaderChanged(2)
+  const early = reads.wait(true, 1_000)
+  reads.flush()
+  reads.expire(200)
+  const late = reads.wait(true, 1_000)
+  reads.flush()
+  reads.handleReadState({ context: contextAt(0), index: 3 })
+  t.same(await states([early, late]), ['3', 'waits'])
+  reads.handleReadState({ context: contextAt(1), index: 4 })
+  t.same(await states([late]), ['4'])
+})
+
 t.test('a reply to a request from before a restart releases nobody', async t => {
   const runs = [0.1, 0.5, 0.9].map(random => {
     const run = createReads({ random })

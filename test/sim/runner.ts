@@ -10,7 +10,7 @@ export type SeedRunner = {
 }
 
 /** A seed that takes longer is considered hung. The slowest take a few seconds. */
-export const SEED_MS_MAX = 180_000
+const SEED_MS_MAX = 180_000
 const STDERR_CHARS_KEPT = 4_000
 
 const worker = fileURLToPath(

@@ -13,7 +13,7 @@ import { type Summary, simulate } from './simulate.js'
 import { Simulation } from './simulation.js'
 import { World } from './world/world.js'
 
-/** The seeds of the planted bugs run too, in mutations/seeds.long.test.ts. */
+/** Further seeds run in mutations/seeds.long.test.ts. */
 const SEEDS = 3
 
 // The limit is for a busy machine.

@@ -1,4 +1,4 @@
-// When a restored or recovered node yields to a cluster that is still working.
+// When a restored or recovered node yields to a cluster that is still working, or to a sibling.
 
 import { checkSameCluster } from '../../src/raft/ws-transport/peer-policy.js'
 import {
@@ -8,6 +8,7 @@ import {
   type Peer,
   type StoredIdentity,
 } from '../../src/split-brain/index.js'
+import { descentOf } from '../../src/split-brain/siblings.js'
 import { identityOf } from '../raft/ws-transport/link-support.js'
 import { t } from '../support/tap.js'
 import { Machine } from './machine.js'
@@ -90,6 +91,33 @@ t.test('it waits for an election in the old cluster, but not for ever', async t 
   const late = electing().wait(5_000)
   t.equal(late.state.phase, 'serving')
   t.equal(late.send({ type: 'met', peer: peer(1) }).state.phase, 'closing')
+})
+
+t.test('it yields to a sibling that was restored from a later backup', async t => {
+  const beside = (index: number): Machine => {
+    const descent = descentOf({ ...oldCluster, index }, identityOf(1), true)
+    const sibling = peer(1, { clusterUuid: 'sibling', descent })
+    return inPlace().answer(sibling).answer(null).wait(3_000)
+  }
+  t.match(beside(oldCluster.index + 1).state, {
+    phase: 'refusing',
+    identity: { stoppedBy: { clusterUuid: 'sibling' } },
+  })
+  t.equal(beside(oldCluster.index - 1).state.phase, 'serving')
+})
+
+t.test('it asks the former members again every five seconds while it serves', async t => {
+  const node = inPlace()
+  const askedIds = (): number[] =>
+    node.effects.splice(0).flatMap(effect => (effect.type === 'ask' ? [effect.address.nodeId] : []))
+  t.same(askedIds(), [1, 2])
+  for (const round of [2, 3]) {
+    node.answer(null).answer(null).wait(4_999)
+    t.same(askedIds(), [], `before round ${round}`)
+    node.wait(1)
+    t.same(askedIds(), [1, 2], `round ${round}`)
+  }
+  t.equal(node.state.phase, 'serving')
 })
 
 t.test('a node that cannot confirm its address calls nobody, and warns', async t => {

@@ -1,6 +1,7 @@
-// The member job on a simulated cluster whose leader is demoted and promoted again.
+// When the member job demotes and promotes a node.
 
 import { memberJobDefaults } from '../../../src/effects/cluster/member-job.js'
+import type { MemberChange } from '../../../src/effects/cluster/member-steps.js'
 import { jobWakeups, MemberJob } from '../../../src/effects/index.js'
 import { GatewayCluster } from '../../support/gateway-cluster.js'
 import { t } from '../../support/tap.js'
@@ -57,3 +58,44 @@ for (const canTransfer of [true, false])
       t.same(node.driver.status().membership.voters, nodeIds)
     },
   )
+
+t.test('a learner is promoted only once it has caught up', async t => {
+  const { lagMax, stableMs } = memberJobDefaults
+  const cluster = new GatewayCluster({ seed: 1, nodeIds: [1] })
+  await cluster.start()
+  const node = await cluster.leader()
+  await cluster.runUntilSettled(
+    node.submit({ type: 'genesis', clusterId: 1, clusterUuid: 'c-1', members }),
+  )
+  const lastIndex = 10 * lagMax
+  let learnerLag = lagMax + 1
+  const changes: MemberChange[] = []
+  new MemberJob(memberJobDefaults, {
+    gateway: node.gateway,
+    raft: {
+      status: () => ({
+        nodeId: 1,
+        role: 'leader',
+        lastIndex,
+        membership: { voters: [1, 2], votersOutgoing: [], learners: [3] },
+        progress: nodeIds.map(nodeId => {
+          return { nodeId, active: true, match: lastIndex - (nodeId === 3 ? learnerLag : 0) }
+        }),
+        transferee: 0,
+      }),
+      changeMembership: async change => void changes.push(...change.changes),
+      transferLeadership: () => {},
+      probeDisks: () => {},
+    },
+    addressBook: () => node.store.reads.cluster()?.members ?? null,
+    connected: () => members.map(member => ({ ...member, named: true })),
+    identify: async () => null,
+    clock: node.process,
+    log: node.record.log,
+  })
+  await cluster.clock.run(2 * stableMs)
+  t.same(changes, [], 'it answers, but lags by one entry too many')
+  learnerLag = lagMax
+  await cluster.clock.run(2 * stableMs)
+  t.same(changes[0], { type: 'voter', nodeId: 3 })
+})

@@ -58,10 +58,14 @@ const FILE_EVERY_EPISODES = 20
 const REFERENCES_EVERY_EPISODES = 2
 const REFERENCE_STORIES = 3
 /** One episode in so many is about undo and restore. */
-export const UNDO_EVERY_EPISODES = 7
+const UNDO_EVERY_EPISODES = 7
 const UNDO_STEPS = 250
 /** Such an episode ends with these steps about VRFs and pools. */
 const VRF_STEPS = 80
+
+export function isUndoSeed(seed: number): boolean {
+  return seed % UNDO_EVERY_EPISODES === 3
+}
 
 export async function walk(options: WalkOptions): Promise<{ tally: Tally; failures: Failure[] }> {
   const { version, isOver, keepsGoing, print } = options
@@ -70,7 +74,7 @@ export async function walk(options: WalkOptions): Promise<{ tally: Tally; failur
   for (let { seed } = options; !isOver(tally) && (keepsGoing || failures.size === 0); seed++) {
     const hasStories = version >= REFERENCE_VERSION && seed % REFERENCES_EVERY_EPISODES === 0
     const end = (episode: Episode) => checkEnd(episode, seed % FILE_EVERY_EPISODES === 0)
-    const isAboutUndo = version >= RESTORE_VERSION && seed % UNDO_EVERY_EPISODES === 3
+    const isAboutUndo = version >= RESTORE_VERSION && isUndoSeed(seed)
     const topics = { referenceStories: hasStories ? REFERENCE_STORIES : 0, isAboutUndo }
     const failure = await runEpisode(seed, version, tally, end, topics)
     tally.episodes += 1

@@ -85,6 +85,20 @@ t.test('§5.4.1: a vote is refused to a log that is behind', async t => {
   }
 })
 
+t.test('a vote is refused to a log that lacks an entry known to be committed', async t => {
+  for (const pre of [false, true]) {
+    const grantsVote = (lastIndex: number): unknown => {
+      // The voter's own log is shorter than both candidates', as after its disk was restored from a backup.
+      const node = nodeWithLog([1])
+      node.core.learnCommitted({ index: 3, term: 1 })
+      node.core.step(vote({ from: 2, term: 2, pre, lastIndex, lastTerm: 1 }))
+      return granted(drain(node))
+    }
+    t.equal(grantsVote(2), false)
+    t.equal(grantsVote(3), true)
+  }
+})
+
 t.test('§5.2: a candidate gives up when it hears the leader of its term', async t => {
   const node = nodeWithLog([])
   node.core.campaign()

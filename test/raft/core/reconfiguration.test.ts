@@ -100,6 +100,23 @@ t.test('an implicit transition is joint even for a single change', async t => {
   t.same(cluster.core(1).status().membership, membershipOf([1, 3], { learners: [2] }))
 })
 
+t.test('the entry that leaves a joint configuration waits until that is applied', async t => {
+  for (const transition of ['auto', 'implicit'] as const) {
+    const node = nodeWithLog([])
+    electWithFakeVotes(node, [2])
+    node.core.step(acceptedAppendResponse(2, 1, 1))
+    drain(node)
+    t.equal(node.core.proposeChange(changeOf('r3 v4', transition), 0), 'accepted')
+    node.core.tick()
+    drain(node)
+    // Otherwise the old voters alone could commit both entries, without a majority of the new ones.
+    t.equal(node.lastDurable, 2, `${transition}: only the joint configuration is in the log`)
+    node.core.step(acceptedAppendResponse(2, 1, 2))
+    drain(node)
+    t.equal(node.lastDurable, 3, `${transition}: the entry that leaves it follows`)
+  }
+})
+
 t.test('a joint configuration whose leader died is left by the next leader', async t => {
   const cluster = newCluster()
   // Leader 1 dies after committing the joint configuration, before it can replicate the entry that leaves it.

@@ -78,6 +78,18 @@ t.test('a transfer waits longer for a target that responds than for a silent one
   }
 })
 
+t.test('a target that was asked to campaign may be silent while it stores its vote', async t => {
+  const node = newLeader()
+  const propose = (): string => node.core.propose([new Uint8Array(1)], 0)
+  node.core.transferLeadership(2)
+  t.match(drain(node).at(-1), { type: 'timeout-now', to: 2 })
+  // Node 3 keeps the leader in office meanwhile.
+  passTimeouts(node, RESPONSE_TIMEOUTS - 1, () => respond(node, 3))
+  t.equal(propose(), 'not-leader', 'the target would lose its election for lack of this entry')
+  passTimeouts(node, 1, () => respond(node, 3))
+  t.equal(propose(), 'accepted', 'the transfer is abandoned in the end')
+})
+
 t.test('a large entry is sent once, however often the probe before it is repeated', async t => {
   const node = newLeader()
   const sentCount = (): number =>

@@ -63,6 +63,26 @@ t.test('a transfer is abandoned after an election timeout, and the leader contin
   t.equal(cluster.core(1).status().term, 1)
 })
 
+t.test('a leader whose disk stalls hands over only to a clearly faster disk', async t => {
+  const node = nodeWithLog([], { options: { electionTicks: 100 } })
+  electWithFakeVotes(node, [2])
+  const acknowledge = (index: number): void => {
+    for (const from of [2, 3]) node.core.step(acceptedAppendResponse(from, 1, index))
+  }
+  /** The leader's own write never completes. @returns whether it has asked a follower to campaign */
+  const handsOverWithin = (ticks: number): boolean => {
+    for (let tick = 0; tick < ticks; tick++) node.core.tick()
+    return node.take().messages.some(({ type }) => type === 'timeout-now')
+  }
+  acknowledge(1)
+  node.core.propose([new Uint8Array(1)], 0)
+  node.core.setDiskStalled(true)
+  t.notOk(handsOverWithin(10), 'no follower has stored the entry yet')
+  acknowledge(2)
+  t.notOk(handsOverWithin(20), 'the followers took 10 ticks, and the leader has taken 30 so far')
+  t.ok(handsOverWithin(1), 'the leader has now taken more than three times as long')
+})
+
 t.test('a later transfer request replaces an earlier one', async t => {
   const cluster = new CoreCluster([1, 2, 3]).elect(1)
   cluster.isolate(2)

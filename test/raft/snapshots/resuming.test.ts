@@ -1,4 +1,4 @@
-// Which snapshot a leader offers after a transfer has failed, and how many it keeps meanwhile.
+// Which snapshot a leader offers to a new member or after a failed transfer, and how many it keeps meanwhile.
 import type { SnapshotSource } from '../../../src/raft/index.js'
 import {
   decodeOffer,
@@ -23,16 +23,20 @@ const received = (bytes: number): SnapshotReply => ({ type: 'received', bytes })
 const HALF = [received(0), received(1)]
 const REST: SnapshotReply[] = [received(1), received(2), { type: 'done' }]
 
-/** A leader whose store takes a new snapshot of two bytes every time, at index 100, 200 and so on. */
-function makeLeader() {
+/**
+ * A leader whose store takes a new snapshot of two bytes every time, at index 100, 200 and so on.
+ * @param cached a snapshot that the store returns instead, if it is recent enough
+ */
+function makeLeader(cached?: ReturnType<typeof markAt>) {
   const clock = new SimClock()
   const held = new Set<number>()
   let lastIndex = 0
   let frames: Uint8Array[] = []
   let replies: SnapshotReply[] = []
-  const take = async (): Promise<SnapshotSource> => {
-    lastIndex += 100
-    const mark = markAt(lastIndex)
+  const take = async (leastIndex: number): Promise<SnapshotSource> => {
+    const isCached = cached !== undefined && cached.index >= leastIndex
+    if (!isCached) lastIndex += 100
+    const mark = isCached ? cached : markAt(lastIndex)
     held.add(mark.index)
     return {
       header: { mark, bytes: 2, sha256: '0'.repeat(64) },
@@ -73,6 +77,13 @@ function makeLeader() {
   }
   return { clock, traffic, send, held: () => [...held] }
 }
+
+t.test('a member that the cached snapshot does not list is offered a newer one', async t => {
+  const { send, held } = makeLeader({ ...markAt(50), membership: { ...membership, learners: [6] } })
+  t.equal(await send(6, []), 50)
+  t.equal(await send(7, []), 100)
+  t.same(held(), [])
+})
 
 t.test('the same snapshot is offered after a break of almost an hour', async t => {
   const { clock, traffic, send, held } = makeLeader()

@@ -1,7 +1,7 @@
 // Plants a bug in the modules that this process loads from now on.
 import modules, { type LoadFnOutput } from 'node:module'
 import { mutated } from './mutate.js'
-import { type Mutation, mutations } from './mutations.js'
+import { type ModuleEdits, mutations } from './mutations.js'
 
 type Load = (url: string, context: object) => LoadFnOutput
 type Hooks = { load(url: string, context: object, next: Load): LoadFnOutput }
@@ -20,7 +20,7 @@ export function installMutation(name: string | null): void {
   plantMutation(mutation)
 }
 
-export function plantMutation(mutation: Mutation): void {
+export function plantMutation(mutation: ModuleEdits): void {
   // Node 20 has only hooks that run in another thread, and asking those doubles the time to load the simulator.
   if (registerHooks === undefined) {
     modules.register('./mutate.js', import.meta.url, { data: mutation })

@@ -1,14 +1,14 @@
 // Node module loader hooks that apply a mutation (a deliberate bug) to one module's source as it is loaded, so that
 // the product needs no test hooks of its own.
 import type { LoadFnOutput } from 'node:module'
-import type { Edit, Mutation } from './mutations.js'
+import type { Edit, ModuleEdits } from './mutations.js'
 
 type NextLoad = (url: string, context: object) => Promise<LoadFnOutput>
 
-let registered: Mutation | null = null
+let registered: ModuleEdits | null = null
 
 /** Called by Node with what was given to `register`. */
-export function initialize(data: Mutation): void {
+export function initialize(data: ModuleEdits): void {
   registered = data
 }
 
@@ -22,7 +22,7 @@ export async function load(
 }
 
 /** The loaded module, with the bug if it belongs there. */
-export function mutated(loaded: LoadFnOutput, url: string, mutation: Mutation): LoadFnOutput {
+export function mutated(loaded: LoadFnOutput, url: string, mutation: ModuleEdits): LoadFnOutput {
   const { pathname } = new URL(url)
   if (!pathname.replace(/\.[jt]s$/, '').endsWith(`/${mutation.module}`)) return loaded
   const { source } = loaded

@@ -1,10 +1,10 @@
 // Starts first: it takes several minutes.
-// Tests the simulator itself: each planted bug must be found by its recorded seed, because that is the seed that CI
-// runs against the unchanged code. If it is not, the test searches 200 seeds for a replacement.
+// Plants each bug twice. Its `caughtBy` file must fail, because that file is what guards against the bug. The simulator
+// must find it within 200 seeds, which shows that the simulator has not become blind.
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { t } from '../../support/tap.js'
-import { SEED_MS_MAX } from '../runner.js'
+import { failedAssertions } from './failed-assertions.js'
 import { edited } from './mutate.js'
 import { mutations } from './mutations.js'
 
@@ -20,12 +20,11 @@ const main = fileURLToPath(
 )
 
 /** Runs the simulator with a planted bug. @returns the first finding and its seed, if any */
-function simulate(mutation: string, args: readonly string[], timeout?: number) {
+function simulate(mutation: string, args: readonly string[]) {
   const command = [...nodeFlags, main, '--mutation', mutation, ...args]
   const { stdout, stderr } = spawnSync(process.execPath, command, {
     encoding: 'utf8',
     maxBuffer: 1 << 26,
-    timeout,
   })
   const found = /^FOUND: (.*)/m.exec(stdout)?.[1]
   const seed = /^again: .* --seed (\d+)$/m.exec(stdout)?.[1]
@@ -35,14 +34,17 @@ function simulate(mutation: string, args: readonly string[], timeout?: number) {
 // The time limit is for each bug, as all together can take longer on a busy machine.
 t.beforeEach(() => t.setTimeout(BUG_MS_MAX))
 
-for (const { name, foundAt, foundIn = 'main' } of mutations) {
-  t.test(`${name} is found`, async t => {
-    const known = simulate(name, ['--seed', `${foundAt}`, '--scenario', foundIn], SEED_MS_MAX)
+for (const { name, caughtBy, foundAt, foundIn = 'main' } of mutations) {
+  t.test(`${name} is caught by ${caughtBy}`, async t => {
+    const { failed, thrown, stderr } = failedAssertions(caughtBy, name)
+    t.ok(failed.length > 0, 'an assertion fails', { thrown, stderr })
+  })
+
+  t.test(`${name} is found by the simulator`, async t => {
     const search = ['--from', `${foundAt}`, '--seeds', `${SEEDS_MAX}`, '--scenario', foundIn]
-    const { found, seed, stderr } = known.found === undefined ? simulate(name, search) : known
+    const { found, seed, stderr } = simulate(name, search)
     t.comment(`seed ${seed}: ${found}`)
     t.ok(found !== undefined && seed !== undefined, name, { stderr })
-    t.ok(known.found, 'foundAt and foundIn are up to date', { seedThatFindsIt: seed, found })
     t.notMatch(
       found ?? '',
       BROKEN_RUN,
@@ -50,6 +52,16 @@ for (const { name, foundAt, foundIn = 'main' } of mutations) {
     )
   })
 }
+
+t.test('a file that passes, or that cannot be loaded, catches no bug', async t => {
+  t.same(failedAssertions('raft/core/quorum', 'forget-the-vote').failed, [])
+  const missing = failedAssertions('no-such-file', 'forget-the-vote')
+  t.same(missing.failed, [])
+  t.match(missing.thrown, [/Cannot find module/])
+  const unknown = failedAssertions('raft/core/election', 'no-such-bug')
+  t.same(unknown.failed, [])
+  t.match(unknown.stderr, /There is no mutation no-such-bug/)
+})
 
 t.test('an edit must match exactly once', async t => {
   t.equal(edited('a  (b,\n c) d', { find: 'b, c', replace: 'x' }), 'a  (x) d')

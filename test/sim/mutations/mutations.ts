@@ -2,12 +2,17 @@
 import type { ScenarioName } from '../run-seed.js'
 import { splitBrainMutations } from './split-brain-mutations.js'
 
-export type Mutation = {
+export type Mutation = ModuleEdits & {
   readonly name: string
-  /** A seed known to find the bug; the search starts there. */
+  /** A test file of the quick or long tier in which the bug fails an assertion, such as `raft/core/read-index`. */
+  readonly caughtBy: string
+  /** The seed at which the simulator's search starts. It found the bug once, and need not do so now. */
   readonly foundAt: number
-  /** The scenario of that seed that finds it; default: 'main'. */
+  /** The scenario that is searched; default: 'main'. */
   readonly foundIn?: ScenarioName
+}
+
+export type ModuleEdits = {
   /** Path of the source file from the project's root, without extension. */
   readonly module: string
   readonly edits: readonly Edit[]
@@ -24,6 +29,7 @@ export const mutations: readonly Mutation[] = [
   ...splitBrainMutations,
   {
     name: 'skip-an-fsync',
+    caughtBy: 'raft/driver-cluster',
     foundAt: 1,
     module: 'src/raft/log-writer',
     edits: [
@@ -32,6 +38,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'count-a-node-that-only-answers',
+    caughtBy: 'effects/cluster/member-steps',
     foundAt: 9,
     foundIn: 'maintenance',
     module: 'src/gateway/live-quorum',
@@ -39,6 +46,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'give-a-transfer-no-time-for-the-vote',
+    caughtBy: 'raft/core/slow-links',
     foundAt: 43,
     foundIn: 'maintenance',
     module: 'src/raft/core/transfer',
@@ -46,6 +54,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'leave-for-a-disk-that-is-no-better',
+    caughtBy: 'raft/core/transfer',
     foundAt: 3,
     foundIn: 'maintenance',
     module: 'src/raft/core/transfer',
@@ -53,6 +62,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'count-a-learner',
+    caughtBy: 'raft/core/commit',
     foundAt: 3,
     foundIn: 'raft',
     module: 'src/raft/core/replication',
@@ -66,6 +76,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'commit-an-older-term',
+    caughtBy: 'raft/core/commit',
     foundAt: 2,
     module: 'src/raft/core/replication',
     edits: [
@@ -77,12 +88,14 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'forget-the-vote',
+    caughtBy: 'raft/core/election',
     foundAt: 1,
     module: 'src/raft/core/node-state',
     edits: [{ find: 'this.vote = hardState.vote', replace: 'this.vote = 0' }],
   },
   {
     name: 'skip-conflict-truncation',
+    caughtBy: 'raft/core/replication',
     foundAt: 4,
     module: 'src/raft/core/raft-log',
     edits: [
@@ -94,6 +107,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'read-without-a-quorum',
+    caughtBy: 'raft/core/read-index',
     foundAt: 36,
     foundIn: 'raft',
     module: 'src/raft/core/reads',
@@ -101,6 +115,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'release-a-reader-too-early',
+    caughtBy: 'raft/reads',
     foundAt: 1,
     foundIn: 'raft',
     module: 'src/raft/read-index-batcher',
@@ -114,6 +129,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'discard-a-late-read-index',
+    caughtBy: 'raft/core/read-index',
     foundAt: 1,
     foundIn: 'raft',
     module: 'src/raft/core/reads',
@@ -121,6 +137,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'ignore-the-reply-to-a-retried-read',
+    caughtBy: 'raft/reads',
     foundAt: 1,
     foundIn: 'liveness',
     module: 'src/raft/read-index-batcher',
@@ -128,6 +145,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'never-back-off-elections',
+    caughtBy: 'raft/election-backoff',
     foundAt: 42,
     foundIn: 'liveness',
     module: 'src/raft/core/node-state',
@@ -139,6 +157,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'step-down-at-the-first-silence',
+    caughtBy: 'raft/core/slow-links',
     foundAt: 31,
     foundIn: 'liveness',
     module: 'src/raft/core/leader',
@@ -146,6 +165,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'ignore-a-partial-message',
+    caughtBy: 'raft/core/slow-links',
     foundAt: 2,
     foundIn: 'liveness',
     module: 'src/raft/core/raft-node',
@@ -153,6 +173,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'reuse-a-request-id',
+    caughtBy: 'gateway/submit.long',
     foundAt: 1,
     module: 'src/gateway/gateway',
     edits: [
@@ -164,6 +185,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'apply-before-persist',
+    caughtBy: 'raft/core/commit',
     foundAt: 1,
     module: 'src/raft/core/raft-log',
     edits: [
@@ -176,6 +198,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'leave-joint-early',
+    caughtBy: 'raft/core/reconfiguration',
     foundAt: 1,
     module: 'src/raft/core/reconfiguration',
     edits: [
@@ -188,6 +211,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'drop-the-dedupe-record',
+    caughtBy: 'ledger/core/sessions',
     foundAt: 2,
     module: 'src/ledger/core/sessions',
     edits: [
@@ -199,6 +223,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'choose-before-the-log',
+    caughtBy: 'gateway/submit.long',
     foundAt: 1,
     module: 'src/gateway/gateway',
     edits: [
@@ -216,6 +241,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'compact-past-the-durable-index',
+    caughtBy: 'raft/driver-compaction',
     foundAt: 1,
     module: 'src/raft/compaction',
     edits: [
@@ -227,6 +253,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'install-without-verifying-the-mark',
+    caughtBy: 'store/snapshot/snapshot.long',
     foundAt: 21,
     module: 'src/store/snapshot/same-snapshot',
     edits: [
@@ -235,6 +262,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'leave-the-old-log-behind-a-snapshot',
+    caughtBy: 'raft/log-writer',
     foundAt: 1,
     module: 'src/raft/log-writer',
     edits: [
@@ -246,6 +274,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'bring-a-snapshot-from-before-the-member',
+    caughtBy: 'raft/snapshots/resuming',
     foundAt: 108,
     module: 'src/raft/snapshots/snapshot-traffic',
     edits: [
@@ -257,6 +286,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'promote-a-learner-that-is-behind',
+    caughtBy: 'effects/cluster/member-job',
     foundAt: 4,
     module: 'src/effects/cluster/member-job',
     edits: [
@@ -268,6 +298,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'use-a-member-id-again',
+    caughtBy: 'ledger/features/cluster/members',
     foundAt: 33,
     module: 'src/ledger/features/cluster/members',
     edits: [
@@ -279,6 +310,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'keep-the-address-of-an-expired-reservation',
+    caughtBy: 'ledger/features/reservations/reservations',
     foundAt: 3,
     module: 'src/ledger/core/claims/reservation-life',
     edits: [
@@ -291,6 +323,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'free-a-gateway-with-the-claim-on-it',
+    caughtBy: 'ledger/features/networks/network-fields',
     foundAt: 8,
     module: 'src/ledger/space/networks/address-space',
     edits: [
@@ -309,6 +342,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'convert-and-keep-the-reservation',
+    caughtBy: 'ledger/features/reservations/reservation-conversion',
     foundAt: 42,
     module: 'src/ledger/core/claims/reservation-life',
     edits: [
@@ -323,6 +357,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'forget-a-reserved-cidr-in-a-new-network',
+    caughtBy: 'ledger/features/reservations/reservations',
     foundAt: 3,
     module: 'src/ledger/features/networks/adoption',
     edits: [
@@ -334,6 +369,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'see-an-event-before-its-attempt-has-ended',
+    caughtBy: 'effects/webhooks/webhook-queue',
     foundAt: 5,
     module: 'src/effects/webhooks/webhook-queue',
     edits: [
@@ -345,6 +381,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'go-by-the-wall-clock',
+    caughtBy: 'raft/elapsed-time',
     foundAt: 1,
     foundIn: 'wrong-clocks',
     module: 'src/raft/elapsed-time',
@@ -357,6 +394,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'set-the-time-and-move-no-ends',
+    caughtBy: 'ledger/features/clock/clock',
     foundAt: 1,
     foundIn: 'wrong-clocks',
     module: 'src/ledger/features/clock/clock',
@@ -364,6 +402,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'follow-the-fastest-clock',
+    caughtBy: 'raft/time',
     foundAt: 3,
     foundIn: 'wrong-clocks',
     module: 'src/raft/entry-clock',
@@ -371,6 +410,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'forget-what-was-slept-through',
+    caughtBy: 'raft/elapsed-time',
     foundAt: 1,
     foundIn: 'wrong-clocks',
     module: 'src/raft/elapsed-time',
@@ -378,6 +418,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'take-standing-still-for-silence',
+    caughtBy: 'raft/time',
     foundAt: 3,
     foundIn: 'wrong-clocks',
     module: 'src/raft/ticker',
@@ -385,6 +426,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'forget-what-others-have-told',
+    caughtBy: 'raft/disk-rollback/put-back',
     foundAt: 5,
     foundIn: 'put-back',
     module: 'src/raft/disk-rollback/history-watch',
@@ -402,6 +444,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'elect-who-lacks-what-is-committed',
+    caughtBy: 'raft/core/election',
     foundAt: 3,
     foundIn: 'put-back',
     module: 'src/raft/core/node-state',
@@ -409,6 +452,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'hold-an-old-history-against-nobody',
+    caughtBy: 'raft/disk-rollback/check-report',
     foundAt: 4,
     foundIn: 'put-back',
     module: 'src/raft/disk-rollback/check-report',
@@ -421,6 +465,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'lease-without-a-margin',
+    caughtBy: 'ledger/features/dhcp/dhcp-leases.long',
     foundAt: 48,
     foundIn: 'dhcp',
     module: 'src/ledger/core/dhcp/scope',
@@ -428,6 +473,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'heed-a-late-release',
+    caughtBy: 'dhcp/protocol/rules',
     foundAt: 3,
     foundIn: 'dhcp',
     module: 'src/dhcp/protocol/release-and-decline',
@@ -435,12 +481,14 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'suspect-who-was-power-cut',
+    caughtBy: 'raft/disk-rollback/put-back',
     foundAt: 1,
     module: 'src/raft/disk-rollback/history-watch',
     edits: [{ find: 'term: core.durableTerm', replace: 'term: core.status().term + 1' }],
   },
   {
     name: 'trust-the-node-about-who-asks',
+    caughtBy: 'ledger/core/permissions',
     foundAt: 17,
     module: 'src/ledger/ledger',
     edits: [

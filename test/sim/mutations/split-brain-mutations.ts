@@ -4,6 +4,7 @@ import type { Mutation } from './mutations.js'
 export const splitBrainMutations: readonly Mutation[] = [
   {
     name: 'serve-beside-a-working-cluster',
+    caughtBy: 'split-brain/working-cluster',
     foundAt: 15,
     foundIn: 'admin',
     module: 'src/split-brain/transition',
@@ -11,6 +12,7 @@ export const splitBrainMutations: readonly Mutation[] = [
   },
   {
     name: 'serve-beside-a-sibling',
+    caughtBy: 'split-brain/working-cluster',
     foundAt: 7,
     foundIn: 'admin',
     module: 'src/split-brain/transition',
@@ -18,6 +20,7 @@ export const splitBrainMutations: readonly Mutation[] = [
   },
   {
     name: 'forget-the-first-write',
+    caughtBy: 'split-brain/working-cluster',
     foundAt: 64,
     foundIn: 'admin',
     module: 'src/split-brain/stored-identity',
@@ -25,6 +28,7 @@ export const splitBrainMutations: readonly Mutation[] = [
   },
   {
     name: 'found-beside-a-working-cluster',
+    caughtBy: 'split-brain/founder',
     foundAt: 11,
     foundIn: 'admin',
     module: 'src/split-brain/stored-identity',
@@ -32,6 +36,7 @@ export const splitBrainMutations: readonly Mutation[] = [
   },
   {
     name: 'forget-a-leader-beside-a-recovery',
+    caughtBy: 'split-brain/recovery-check',
     foundAt: 8,
     foundIn: 'admin',
     module: 'src/split-brain/recovery-check',
@@ -39,6 +44,7 @@ export const splitBrainMutations: readonly Mutation[] = [
   },
   {
     name: 'overlook-a-recovery',
+    caughtBy: 'split-brain/recovery-check',
     foundAt: 22,
     foundIn: 'admin',
     module: 'src/split-brain/recovery-check',
@@ -46,6 +52,7 @@ export const splitBrainMutations: readonly Mutation[] = [
   },
   {
     name: 'poll-former-addresses-once',
+    caughtBy: 'split-brain/working-cluster',
     foundAt: 17,
     foundIn: 'admin',
     module: 'src/split-brain/former-member-poll',
@@ -53,6 +60,7 @@ export const splitBrainMutations: readonly Mutation[] = [
   },
   {
     name: 'stay-silent-behind-nat',
+    caughtBy: 'split-brain/working-cluster',
     foundAt: 6,
     foundIn: 'admin',
     module: 'src/split-brain/queries',
@@ -60,6 +68,7 @@ export const splitBrainMutations: readonly Mutation[] = [
   },
   {
     name: 'resume-without-effect',
+    caughtBy: 'split-brain/working-cluster',
     foundAt: 6,
     foundIn: 'admin',
     module: 'src/split-brain/stored-identity',
@@ -72,6 +81,7 @@ export const splitBrainMutations: readonly Mutation[] = [
   },
   {
     name: 'admit-a-clone',
+    caughtBy: 'split-brain/admission',
     foundAt: 4,
     foundIn: 'admin',
     module: 'src/split-brain/admission',

@@ -1,8 +1,8 @@
 // Bugs that the walk must find: each is a way to bring an object back that skips the ledger's shared checks.
 import type { Mutation } from '../../../sim/mutations/mutations.js'
 
-/** `foundAt` is the seed of an episode about undo, at which the search starts. */
-export type PlantedBug = Mutation & { readonly finding: RegExp }
+/** `foundAt` is the seed at which the search starts. */
+export type PlantedBug = Omit<Mutation, 'caughtBy'> & { readonly finding: RegExp }
 
 export const plantedBugs: readonly PlantedBug[] = [
   {

@@ -4,16 +4,18 @@
 import { plantMutation } from '../../../sim/mutations/install-mutation.js'
 import { plantedBugs } from './planted-bugs.js'
 
-const EPISODES_MAX = 60
+/** Sixty of these seeds are about undo. */
+const SEEDS_MAX = 420
 
 const bug = plantedBugs.find(({ name }) => name === process.argv[2])
 if (bug === undefined) throw new Error(`There is no planted bug ${process.argv[2]}.`)
 plantMutation(bug)
 const { COMMAND_VERSION } = await import('../../../../src/ledger/index.js')
-const { UNDO_EVERY_EPISODES, walk } = await import('../walk.js')
-for (let index = 0; index < EPISODES_MAX; index++) {
+const { isUndoSeed, walk } = await import('../walk.js')
+for (let seed = bug.foundAt; seed < bug.foundAt + SEEDS_MAX; seed++) {
+  if (!isUndoSeed(seed)) continue
   const { failures } = await walk({
-    seed: bug.foundAt + index * UNDO_EVERY_EPISODES,
+    seed,
     version: COMMAND_VERSION,
     isOver: ({ episodes }) => episodes > 0,
     keepsGoing: false,
