@@ -21,6 +21,7 @@ const NEEDED = {
   'swagger-ui-dist': /^(swagger-ui\.css|swagger-ui-bundle\.js|favicon-32x32\.png)$/,
   pdfkit: /^js\/(pdfkit\.node\.mjs$|standard-fonts\/.*\.cjs$|data\/.*\.icc$)/,
   fontkit: /^dist\/module\.mjs$/,
+  jschardet: /^build\/index\.cjs$/,
   'node-xlsx': /^dist\/[^/]*\.cjs$/,
 }
 

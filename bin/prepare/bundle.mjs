@@ -48,7 +48,14 @@ const splitOffParts = {
 const X509_LIBRARIES = ['@peculiar/x509', 'reflect-metadata']
 const MAIL_LIBRARIES = ['nodemailer/lib/mail-composer', 'nodemailer/lib/smtp-connection']
 /** Libraries that a node uses late or never. Each is a part, as even code that never runs takes memory. */
-const LIBRARIES_APART = [...X509_LIBRARIES, 'express', 'ldapts', ...MAIL_LIBRARIES, 'openid-client']
+const LIBRARIES_APART = [
+  ...X509_LIBRARIES,
+  ...MAIL_LIBRARIES,
+  '@fastify/busboy',
+  'express',
+  'ldapts',
+  'openid-client',
+]
 const librariesApart = {
   name: 'libraries-apart',
   setup(build) {
@@ -102,7 +109,8 @@ const parts = {
   outExtension: { '.js': '.cjs' },
   banner: { js: '(function (module, require, loadPart, importMetaUrl) {' },
   footer: { js: '})' },
-  define: { 'import.meta.url': 'importMetaUrl' },
+  // `write-file-atomic` derives the names of its temporary files from `__filename`.
+  define: { 'import.meta.url': 'importMetaUrl', __filename: 'importMetaUrl' },
   supported: { 'dynamic-import': false },
 }
 
@@ -173,9 +181,16 @@ function licences(inputs) {
   const folders = new Set(inputs.map(path => packageFolderPattern.exec(path)?.[0]).filter(Boolean))
   const texts = [...folders].sort().map(folder => {
     const { name, version, license } = JSON.parse(readFileSync(join(root, folder, 'package.json')))
-    const file = readdirSync(join(root, folder)).find(entry => /^licen[cs]e/i.test(entry))
-    const text = file === undefined ? '' : readFileSync(join(root, folder, file), 'utf8')
-    return `${name} ${version}: ${license}\n\n${text.trim()}\n`
+    return `${name} ${version}: ${license}\n\n${licenceTextIn(join(root, folder)).trim()}\n`
   })
   return `The program contains these packages:\n\n${texts.join(`\n${'-'.repeat(80)}\n\n`)}`
+}
+
+/** A package without a licence file may have the text in its README. */
+function licenceTextIn(folder) {
+  const read = pattern => {
+    const file = readdirSync(folder).find(entry => pattern.test(entry))
+    return file === undefined ? undefined : readFileSync(join(folder, file), 'utf8')
+  }
+  return read(/^licen[cs]e/i) ?? /^#* *Licen[cs]e\b.*/ims.exec(read(/^readme/i) ?? '')?.[0] ?? ''
 }

@@ -21,7 +21,7 @@ export const unbundledPackages = [
 export const runtimePackages = [
   sqliteDriver.name,
   ...unbundledPackages,
-  ...['yaml', 'node-xlsx', 'swagger-ui-dist'],
+  ...['yaml', 'node-xlsx', 'jschardet', 'swagger-ui-dist'],
   '@fontsource-variable/noto-sans-sc',
   '@fontsource-variable/source-sans-3',
 ]

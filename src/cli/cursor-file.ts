@@ -1,8 +1,16 @@
 // The file in which `ipam watch` keeps the id of the last event that it has printed, to resume there after a restart.
-import { readFile, rename, writeFile } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
+import { lazy, replaceFile } from '../lib/index.js'
 import { CommandError, exitCodes, UsageError } from './errors.js'
 
 const EVENT_ID = /^\d{1,15}\.\d{1,9}$/
+
+/** A busy watch spends most of its time in `replaceFile`, where a signal without a listener would be lost. */
+const endOnInterrupts = lazy(() =>
+  ['SIGINT', 'SIGTERM', 'SIGHUP'].map(signal =>
+    process.once(signal, () => process.kill(process.pid, signal)),
+  ),
+)
 
 /**
  * @returns null if the file is missing or empty
@@ -20,11 +28,10 @@ export async function readCursor(path: string): Promise<string | null> {
 }
 
 /** Replaces the file atomically, so that a crash leaves either the old or the new id. @throws CommandError */
-export async function writeCursor(path: string, id: string): Promise<void> {
-  const temporaryPath = `${path}.tmp`
+export function writeCursor(path: string, id: string): void {
+  endOnInterrupts()
   try {
-    await writeFile(temporaryPath, `${id}\n`, { flush: true })
-    await rename(temporaryPath, path)
+    replaceFile(path, `${id}\n`)
   } catch (error) {
     const { message } = error as Error
     throw new CommandError(`cannot write the cursor file: ${message}`, exitCodes.refused)

@@ -1,6 +1,7 @@
 // Collects the files that a configuration includes. It may be a stranger's, so only some folders are read.
 import { closeSync, openSync, readdirSync, readSync, realpathSync, statSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
+import { decodeTextFile } from '../config/index.js'
 import {
   EXPANDED_BYTES_MAX,
   escapeControls,
@@ -31,11 +32,13 @@ const SEARCHED_BYTES = 1 << 20
 export function collectIncludes(bytes: Uint8Array, { file, root }: Places): Collected {
   if (root !== undefined && !isFolder(root)) throw new UsageError(`--root ${root} is not a folder`)
   const isLarge = bytes.length > EXPANDED_BYTES_MAX
-  const syntax = includeSyntaxOf(textOf(isLarge ? bytes.subarray(0, SEARCHED_BYTES) : bytes))
+  const syntax = includeSyntaxOf(
+    decodeTextFile(isLarge ? bytes.subarray(0, SEARCHED_BYTES) : bytes),
+  )
   if (syntax === null) return { included: [], warnings: [] }
   const collector = new Collector(syntax, { file, root })
   try {
-    expandIncludes(textOf(bytes), syntax, include => collector.open(include))
+    expandIncludes(decodeTextFile(bytes), syntax, include => collector.open(include))
   } catch (error) {
     throw error instanceof IncludesRefused ? new UsageError(escapeControls(error.message)) : error
   }
@@ -118,7 +121,7 @@ class Collector {
     const shown = isWithin(this.#folder, real) ? relative(this.#folder, real) : path
     const { name } = valueAt(this.#names, real, { name: shown })
     this.entries.set(path, { path, name, content: bytes.toString('base64') })
-    return { name, text: textOf(bytes), isInFolder }
+    return { name, text: decodeTextFile(bytes), isInFolder }
   }
 }
 
@@ -131,15 +134,6 @@ function readStart(path: string, size: number): Buffer {
   } finally {
     closeSync(descriptor)
   }
-}
-
-/** Good enough to find statements. The server decides on the encoding. */
-function textOf(bytes: Uint8Array): string {
-  const [first, second] = bytes
-  const isBigEndian = first === 0 || (first === 0xfe && second === 0xff)
-  const isLittleEndian = second === 0 || (first === 0xff && second === 0xfe)
-  const encoding = isBigEndian ? 'utf-16be' : isLittleEndian ? 'utf-16le' : 'utf-8'
-  return new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, '\n')
 }
 
 /** The absolute path itself if it does not resolve. */

@@ -12,6 +12,7 @@ export type { AuthorityPaths, CertificatePaths, Certificates } from './certifica
 export { readAuthority, readCertificates } from './certificates.js'
 export { editConfigText } from './edit-config.js'
 export { formatEffectiveConfig } from './effective-config.js'
+export { decodeTextFile } from './file-text.js'
 export type { Config, ConfigSources, OptionValues } from './load.js'
 export {
   DEFAULT_PORT,

@@ -1,5 +1,6 @@
 // Writes the command's metrics for the textfile collector of Prometheus's node_exporter.
-import { chmod, readFile, rename, writeFile } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
+import { replaceFile } from '../lib/index.js'
 import { PushError } from './errors.js'
 
 export type Figures = {
@@ -38,7 +39,7 @@ export class MetricsFile {
       Number(new RegExp(`^${name}\\S* (\\d+)$`, 'm').exec(text)?.[1] ?? 0),
     ])
     const file = new MetricsFile(path, server, Object.fromEntries(earlier))
-    if (text === '') await file.#write(file.values)
+    if (text === '') file.#write(file.values)
     return file
   }
 
@@ -50,20 +51,17 @@ export class MetricsFile {
       ([field, value]) => this.values[field as keyof Figures] !== value,
     )
     const isOld = Math.abs(successSeconds - this.values.successSeconds) >= RENEW_SECONDS
-    if (force || hasChanged || isOld) await this.#write({ successSeconds, ...figures })
+    if (force || hasChanged || isOld) this.#write({ successSeconds, ...figures })
   }
 
-  async #write(values: Values): Promise<void> {
+  #write(values: Values): void {
     const text = PUSH_GAUGES.map(
       ([field, name, help]) =>
         `# HELP ${name} ${help}\n# TYPE ${name} gauge\n${name}{server="${this.server}"} ${values[field]}\n`,
     ).join('')
-    const temporaryPath = `${this.path}.tmp`
     try {
-      await writeFile(temporaryPath, text)
       // node_exporter runs as another user.
-      await chmod(temporaryPath, 0o644)
-      await rename(temporaryPath, this.path)
+      replaceFile(this.path, text, { mode: 0o644, fsync: false })
     } catch (error) {
       throw new PushError(`cannot write the metrics file: ${(error as Error).message}`)
     }

@@ -1,5 +1,5 @@
-// Decodes bytes to text, detecting the encoding by BOM, then by validity, then by heuristics for legacy encodings.
-import { isUtf8 } from 'node:buffer'
+// Turns the bytes of an imported file into text. Libraries detect the encoding and decode it.
+import { createRequire } from 'node:module'
 import { stripVTControlCharacters } from 'node:util'
 import { FileRefused } from './refusal.js'
 import { FENCE, isDrawn } from './tables/boxed-tables.js'
@@ -21,23 +21,55 @@ export type Text = {
   /** Line endings are normalized to \n. */
   readonly text: string
   readonly encoding: Encoding
-  /** Whether the encoding came from heuristics, and so may be wrong. */
+  /** Whether the encoding was detected from the content, and so may be wrong. */
   readonly guessed: boolean
 }
 
 /** Maximum fraction of NULs: fixed-width text may be padded with a few, while binary files have many. */
 const NUL_FRACTION_MAX = 0.1
 
+/** These packages are large, and only the process that reads an import loads them. */
+const detector = (): typeof import('jschardet') => createRequire(import.meta.url)('jschardet')
+const decoder = (): typeof import('iconv-lite') => createRequire(import.meta.url)('iconv-lite')
+
+/**
+ * The encodings that the detector may choose, by its names for them. Windows-1250 is missing because some Western
+ * European files would be taken for it.
+ */
+const DETECTABLE: { readonly [name: string]: Omit<Text, 'text'> } = {
+  ascii: { encoding: 'utf-8', guessed: false },
+  'utf-8': { encoding: 'utf-8', guessed: false },
+  'utf-8-sig': { encoding: 'utf-8', guessed: false },
+  'utf-16': { encoding: 'utf-16le', guessed: false },
+  'utf-16-le': { encoding: 'utf-16le', guessed: true },
+  'utf-16-be': { encoding: 'utf-16be', guessed: true },
+  'windows-1252': { encoding: 'windows-1252', guessed: true },
+  // A lone accented letter can be a tie, which Windows-1251 would win unless a second Latin code page competes.
+  'windows-1257': { encoding: 'windows-1252', guessed: true },
+  'windows-1251': { encoding: 'windows-1251', guessed: true },
+  gb18030: { encoding: 'gb18030', guessed: true },
+}
+const NOT_TEXT = 'This is neither text nor a workbook. If it is text, name its encoding.'
+const SAMPLE_BYTES_MAX = 64 << 10
+/** How much of a long line is sampled before its first byte that is not plain ASCII. */
+const LEAD_BYTES_MAX = 256
+const LINE_FEED = 0x0a
+/**
+ * The detector takes padding and terminal codes for binary data. It also takes ASCII in UTF-16 for Chinese in the
+ * other byte order.
+ */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: these are the characters to find
+const MISLEADING = /\0{2,}|[\x07\x08\x0e-\x1f]|[!-~](?=\0)/g
+
 /** @param requested the encoding given by the client; null = auto-detect */
 export function decode(bytes: Uint8Array, requested: Encoding | null = null): Text {
-  const bomEncoding = bomOf(bytes)
-  const encoding = requested ?? bomEncoding ?? guess(bytes)
-  const decoded =
-    encoding === 'windows-1252' ? decodeWindows1252(bytes) : new TextDecoder(encoding).decode(bytes)
+  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+  const { encoding, guessed } =
+    requested === null ? detect(buffer) : { encoding: requested, guessed: false }
+  const decoded = decoder().decode(buffer, encoding)
   const start = decoded.slice(0, 4096)
   if (start.split('\0').length - 1 > start.length * NUL_FRACTION_MAX)
-    throw new FileRefused('file-unknown', 'This is neither text nor a workbook.')
-  const guessed = requested === null && bomEncoding === null && encoding !== 'utf-8'
+    throw new FileRefused('file-unknown', NOT_TEXT)
   return { text: tidy(decoded), encoding, guessed }
 }
 
@@ -48,50 +80,40 @@ function tidy(decoded: string): string {
   return isDrawn(text) ? text : text.replace(new RegExp(FENCE, 'gm'), '')
 }
 
-function bomOf([first, second, third]: Uint8Array): Encoding | null {
-  if (first === 0xef && second === 0xbb && third === 0xbf) return 'utf-8'
-  if (first === 0xff && second === 0xfe) return 'utf-16le'
-  if (first === 0xfe && second === 0xff) return 'utf-16be'
-  return null
+/** @throws FileRefused if the detector finds no text */
+function detect(bytes: Buffer): Omit<Text, 'text'> {
+  const options = { includeEncodings: Object.keys(DETECTABLE), maxBytes: SAMPLE_BYTES_MAX }
+  const name = detector().chardet.detect(sampleOf(bytes), options).encoding?.toLowerCase()
+  const found = DETECTABLE[name ?? '']
+  if (found === undefined) throw new FileRefused('file-unknown', NOT_TEXT)
+  // The detector has one name for both byte order marks of UTF-16.
+  return name === 'utf-16' && bytes[0] === 0xfe ? { ...found, encoding: 'utf-16be' } : found
 }
 
-/** Latin text in UTF-16 has a zero in every other byte; UTF-16 in other scripts is expected to have a BOM. */
-function guess(bytes: Uint8Array): Encoding {
-  const start = bytes.subarray(0, 1000)
-  const zeros = (offset: number) => start.filter((byte, at) => byte === 0 && at % 2 === offset)
-  const threshold = start.length / 8
-  if (zeros(1).length > threshold) return 'utf-16le'
-  if (zeros(0).length > threshold) return 'utf-16be'
-  return isUtf8(bytes) || isMostlyUtf8(bytes) ? 'utf-8' : guessLegacy(bytes)
+/** Collects the first lines that are not plain ASCII. The others, which fill an address list, mislead the detector. */
+function sampleOf(bytes: Buffer): Buffer {
+  let sample = ''
+  for (let at = 0; at < bytes.length && sample.length <= SAMPLE_BYTES_MAX; at++) {
+    if (isPlainAt(bytes, at)) continue
+    const start = Math.max(bytes.lastIndexOf(LINE_FEED, at) + 1, at - LEAD_BYTES_MAX)
+    const lineFeed = bytes.indexOf(LINE_FEED, at)
+    const end = lineFeed < 0 ? bytes.length : toEven(lineFeed + 1)
+    sample += bytes.toString('latin1', toEven(start), Math.min(end, at + SAMPLE_BYTES_MAX + 2))
+    at = lineFeed < 0 ? bytes.length : lineFeed
+  }
+  const blanked = sample.replace(MISLEADING, run => ' '.repeat(run.length))
+  // Without these line breaks, a leading "BM" would mean a bitmap, and a last accented letter cut-off UTF-8.
+  const lead = /^[ -~]/.test(blanked) ? '\n\n' : ''
+  return Buffer.from(`${lead}${blanked}\n\n`, 'latin1')
 }
 
-/** Tolerates a few corrupt characters in otherwise valid UTF-8. */
-function isMostlyUtf8(bytes: Uint8Array): boolean {
-  const text = new TextDecoder().decode(bytes)
-  const damaged = text.split('\ufffd').length - 1
-  const intact = (text.match(/[^\p{ASCII}\ufffd]/gu) ?? []).length
-  return intact > 3 * damaged
+/** ASCII with a NUL in every other byte is not plain, while ASCII that is padded with NULs is. */
+function isPlainAt(bytes: Buffer, at: number): boolean {
+  const byte = bytes[at] ?? 0
+  return byte === 0 ? bytes[at + 1] === 0 || bytes[at + 2] !== 0 : byte < 0x80
 }
 
-/** Non-ASCII bytes appear singly in Latin text, in pairs in Chinese, and as whole words in Cyrillic. */
-function guessLegacy(bytes: Uint8Array): Encoding {
-  const runs = Buffer.from(bytes)
-    .toString('latin1')
-    .match(/[\u0080-\u00ff]+/g)
-  const longRuns = (runs ?? []).filter(run => run.length >= 4)
-  if (runs === null || longRuns.length < runs.length / 2) return 'windows-1252'
-  const isInPairs = runs.every(run => run.length % 2 === 0 && !/[\u0080-\u00a0]/.test(run))
-  return isInPairs ? 'gb18030' : 'windows-1251'
-}
-
-/** Windows-1252 characters 0x80 to 0x9F, which Node's decoder treats as ISO 8859-1 control characters. */
-const WINDOWS_1252_EXTRAS = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ'
-
-function decodeWindows1252(bytes: Uint8Array): string {
-  return Buffer.from(bytes)
-    .toString('latin1')
-    .replace(
-      /[\u0080-\u009f]/g,
-      character => WINDOWS_1252_EXTRAS[character.charCodeAt(0) - 0x80] ?? character,
-    )
+/** Cutting at even offsets keeps the two bytes of a UTF-16 character together. */
+function toEven(offset: number): number {
+  return offset - (offset % 2)
 }

@@ -196,6 +196,7 @@ export {
 export { storedReason } from './reasons/stored-reason.js'
 export { addressFaults } from './reasons/templates.js'
 export { releaseBytes } from './release-bytes.js'
+export { replaceFile } from './replace-file.js'
 export { roughDuration } from './rough-duration.js'
 export {
   canonicalRouteValue,

@@ -1,6 +1,6 @@
 // GET / and GET /health: a one-line JSON status for programs, and HTML or a redirect for browsers.
 
-import { acceptQuality, prefersHtml } from '../../src/http/request/accepts.js'
+import { prefersHtml } from '../../src/http/request/accepts.js'
 import { t } from '../support/tap.js'
 import { harnessStarter } from './harness.js'
 
@@ -81,22 +81,20 @@ t.test('health reports the state of the database, and fails whenever readyz does
   })
 })
 
-t.test('a media type gets the q value of the most specific matching range in Accept', async t => {
-  for (const [accept, html, json] of [
-    [undefined, 1, 1],
-    ['', 1, 1],
-    ['*/*', 1, 1],
-    ['text/html', 1, 0],
-    ['TEXT/HTML;Q=0.5', 0.5, 0],
-    ['text/*;q=0.3, text/html;q=0.7, */*;q=0.5', 0.7, 0.5],
-    ['text/html;q=0, */*', 0, 1],
-    ['text/html;level=1;q=0.4', 0.4, 0],
-    ['text/html;q=1.5', 0, 0],
-    ['text/html;q=x', 0, 0],
-    ['application/json;q=0.001, */*;q=0', 0, 0.001],
-  ] as const) {
-    t.equal(acceptQuality(accept, 'text/html'), html, `${accept}`)
-    t.equal(acceptQuality(accept, 'application/json'), json, `${accept}`)
-    t.equal(prefersHtml(accept), html > json, `${accept}`)
-  }
+t.test('HTML is chosen only if Accept ranks it above JSON', async t => {
+  for (const [accept, isHtml] of [
+    [undefined, false],
+    ['', false],
+    ['*/*', false],
+    ['text/html', true],
+    ['TEXT/HTML;Q=0.5', true],
+    ['text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8', true],
+    ['application/json, text/html', false],
+    ['application/json, text/plain, */*', false],
+    ['text/*;q=0.3, text/html;q=0.7, */*;q=0.5', true],
+    ['text/html;q=0, */*', false],
+    ['text/html;q=x', false],
+    ['application/json;q=0.001, */*;q=0', false],
+  ] as const)
+    t.equal(prefersHtml(accept), isHtml, `${accept}`)
 })

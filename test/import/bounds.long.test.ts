@@ -61,12 +61,50 @@ t.test('a form gives back its names and bytes, and one that is cut off is refuse
   const encoded = new Response(form)
   const type = encoded.headers.get('content-type') ?? ''
   const body = Buffer.from(await encoded.arrayBuffer())
-  t.same(await readForm(body, type), [
+  t.same(await readForm(Buffer.from(body), type), [
     { name: 'file', fileName: 'Büro.csv', content },
     { name: 'choices', fileName: null, content: Buffer.alloc(0) },
   ])
-  for (let length = 0; length < body.length - '\r\n'.length; length += 29)
+  for (let length = 0; length < body.length - '\r\n'.length; length++)
     await t.rejects(readForm(body.subarray(0, length), type), { message: /damaged or was cut off/ })
+})
+
+const FORM_TYPE = 'multipart/form-data; boundary=edge'
+const partOf = (head: string, content: string): string => `--edge\r\n${head}\r\n\r\n${content}\r\n`
+const FILE_HEAD = 'Content-Disposition: form-data; name="file"; filename="a/b.csv"'
+const formOf = (...parts: string[]): Buffer => Buffer.from(`${parts.join('')}--edge--\r\n`)
+
+t.test('a form with an unreadable part is refused, not read without it', async t => {
+  for (const head of ['X: y', 'Content-Disposition: inline', 'Content-Disposition: form-data'])
+    await t.rejects(readForm(formOf(partOf(FILE_HEAD, 'a'), partOf(head, '{}')), FORM_TYPE), {
+      message: /damaged/,
+    })
+  await t.rejects(readForm(formOf(partOf(FILE_HEAD, 'a')), 'multipart/form-data'), {
+    message: /damaged/,
+  })
+})
+
+t.test('the parts of a form are whole wherever a chunk ends', async t => {
+  const encoded = partOf(`${FILE_HEAD}\r\nContent-Transfer-Encoding: base64`, 'YWJj')
+  const wrong: number[] = []
+  for (let length = 2 ** 16 - 330; length < 2 ** 16; length++) {
+    const content = `${'x'.repeat(length)}\r\n--edg\r\n-\r`
+    const parts = await readForm(formOf(partOf(FILE_HEAD, content), encoded), FORM_TYPE)
+    if (parts.map(part => part.content).join() !== `${content},abc`) wrong.push(length)
+  }
+  t.same(wrong, [])
+})
+
+t.test('other work runs while a large form is read', async t => {
+  let turns = 0
+  let next = setImmediate(function count() {
+    turns++
+    next = setImmediate(count)
+  })
+  const [part] = await readForm(formOf(partOf(FILE_HEAD, 'x'.repeat(8 << 20))), FORM_TYPE)
+  clearImmediate(next)
+  t.match(part, { fileName: 'a/b.csv', content: { length: 8 << 20 } })
+  t.ok(turns >= 100, `${turns} turns of the event loop`)
 })
 
 t.test('deep JSON with an Idempotency-Key is invalid, not a failure of the server', async t => {

@@ -74,7 +74,10 @@ t.test('encodings are detected without a BOM', t => {
     Buffer.from('IP;Name;Notiz\n10.0.0.1;srv1;Büro Süd äöü '),
     Buffer.from([0xfc]),
   ])
-  t.match(itemsOf(read(damaged)), [{ ...host, description: /^Büro Süd äöü/ }], 'one corrupt byte')
+  t.match(read(damaged).notes, [/Read as .*choose another encoding/], 'one corrupt byte')
+  t.match(itemsOf(read(damaged, { encoding: 'utf-8' })), [
+    { ...host, description: /^Büro Süd äöü/ },
+  ])
   const padded = 'IP;Name\n10.0.0.1;srv1\0\0\n'
   t.match(itemsOf(read(padded)), [host], 'padded with NULs')
   t.end()

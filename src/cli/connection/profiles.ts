@@ -1,6 +1,7 @@
 // Servers and tokens that `ipam login` keeps: several profiles in one file that only its owner can read.
-import { chmodSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { replaceFile } from '../../lib/index.js'
 import type { Environment } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
 
@@ -58,11 +59,7 @@ export function writeProfiles(environment: Environment, profiles: Profiles): str
   const path = profilesPath(environment)
   if (path === null) throw new CommandError('there is no HOME to keep a profile in', 1)
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
-  const temporaryPath = `${path}.${process.pid}`
-  writeFileSync(temporaryPath, `${JSON.stringify(profiles, null, 2)}\n`, { mode: 0o600 })
-  // The umask may have cleared some permission bits.
-  chmodSync(temporaryPath, 0o600)
-  renameSync(temporaryPath, path)
+  replaceFile(path, `${JSON.stringify(profiles, null, 2)}\n`, { mode: 0o600 })
   return path
 }
 

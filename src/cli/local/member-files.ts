@@ -1,6 +1,6 @@
 // Writes what an administrator would write for a member: cluster.yaml, the secret and the CA.
 import { randomUUID } from 'node:crypto'
-import { readFileSync, realpathSync, statSync } from 'node:fs'
+import { lstatSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { chmod, link, mkdir, mkdtemp, open, rename, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
@@ -16,7 +16,7 @@ import {
   loadGivenOptions,
   type OptionKey,
 } from '../../config/index.js'
-import { makeAuthority, pathExists } from '../../lib/index.js'
+import { makeAuthority, pathExists, replaceFile } from '../../lib/index.js'
 import { CommandError, exitCodes } from '../index.js'
 import { HOLD_LINE } from './join-hold.js'
 import type { Machine } from './machine.js'
@@ -38,7 +38,10 @@ export type MemberFiles = MemberSettings & {
 }
 
 type Paths = { readonly secret: string; readonly cert: string; readonly key: string }
+type FileAccess = { readonly mode: number; readonly uid?: number; readonly gid?: number }
 
+/** With this id, `chown` leaves a new file to the user who wrote it. */
+const UNCHANGED_ID = -1
 const PRIVATE = 0o600
 const PUBLIC = 0o644
 
@@ -198,27 +201,14 @@ function refuseOverrides(machine: Machine, file: string, wanted: MemberSettings[
   }
 }
 
-/** Durably, and only after the new content was read back. */
+/** Replaces the file durably. A symbolic link is replaced itself, because its target may be the old secret. */
 async function replace(
   path: string,
   content: string,
-  { mode, uid, gid }: { readonly mode: number; readonly uid?: number; readonly gid?: number },
+  { mode, uid = UNCHANGED_ID, gid = UNCHANGED_ID }: FileAccess,
 ): Promise<void> {
-  const temporary = `${path}.new`
-  await rm(temporary, { force: true })
-  const file = await open(temporary, 'wx', PRIVATE)
-  try {
-    await file.writeFile(content)
-    if (uid !== undefined && gid !== undefined && process.getuid?.() === 0)
-      await file.chown(uid, gid)
-    await file.chmod(mode)
-    await file.sync()
-  } finally {
-    await file.close()
-  }
-  if (readFileSync(temporary, 'utf8') !== content)
-    throw new Error(`${temporary} does not hold what was written to it`)
-  await rename(temporary, path)
+  if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) await rm(path)
+  replaceFile(path, content, { mode, chown: { uid, gid } })
   const folder = await open(dirname(path))
   await folder.sync().finally(() => folder.close())
 }

@@ -2,7 +2,6 @@
 import { isUtf8 } from 'node:buffer'
 import type { IncomingMessage } from 'node:http'
 import { ApiError } from '../answer/api-error.js'
-import { jsonErrorPosition } from './json-position.js'
 
 /** A body that is too large is still read, up to this many times the limit, so that the client gets the error. */
 const DISCARD_FACTOR = 16
@@ -115,19 +114,9 @@ function parse(bytes: Buffer): unknown {
   try {
     return JSON.parse(text)
   } catch (error) {
-    const position = jsonErrorPosition(text)
-    const character = text[position]
-    throw new ApiError(
-      400,
-      'malformed-json',
-      character === undefined
-        ? `The body is not valid JSON: it ends too early, at position ${position}.`
-        : `The body is not valid JSON: unexpected ${JSON.stringify(character)} at position ${position}.`,
-      // V8 quotes the text around the error, which may be a password.
-      {
-        position,
-        cause: error instanceof Error ? error.message.replace(/, (?:\.{3})?".*/s, '') : '',
-      },
-    )
+    const { message } = error as SyntaxError
+    // V8 quotes the text around an unexpected token, which may be a password.
+    const cause = message.includes('"') ? 'Unexpected token' : message
+    throw new ApiError(400, 'malformed-json', `The body is not valid JSON: ${cause}.`, { cause })
   }
 }

@@ -1,5 +1,6 @@
-// Reads a multipart/form-data body. Node's parser copies and examines every byte in one go, which blocks the node for
-// seconds with a large file. So the contents are cut out first, and it gets only the headers of the parts.
+// Reads a multipart/form-data body. The parser is fed in chunks, so that a large file does not block the node.
+import { setImmediate } from 'node:timers/promises'
+import type { BusboyInstance } from '@fastify/busboy'
 import { IMPORT_FILES_MAX } from '../../lib/index.js'
 import { ApiError } from '../answer/api-error.js'
 
@@ -9,61 +10,79 @@ export type FormPart = {
   readonly fileName: string | null
   readonly content: Buffer
 }
+type ParsedPart = Omit<FormPart, 'content'> & {
+  readonly isBase64: boolean
+  readonly chunks: Buffer[]
+}
 
 /** This does not count the first IMPORT_FILES_MAX files. */
 const PARTS_MAX = 16
-const HEAD_BYTES_MAX = 16 << 10
-const HEAD_END = '\r\n\r\n'
+const CHUNK_BYTES = 64 << 10
 
-/** @param type the request's Content-Type @throws ApiError 400 */
+/**
+ * @param body is overwritten with the contents of the parts, so that a large file is not held twice
+ * @param type the request's Content-Type
+ * @throws ApiError 400
+ */
 export async function readForm(body: Buffer, type: string): Promise<FormPart[]> {
-  const boundary = /;\s*boundary="?([^";]+)/i.exec(type)?.[1]?.trimEnd()
-  if (boundary === undefined) throw damaged()
-  const parts = splitParts(body, `--${boundary}`)
-  const heads = parts.map(({ head }) => `--${boundary}${head}${HEAD_END}\r\n`).join('')
-  const withoutContents = Buffer.from(`${heads}--${boundary}--\r\n`, 'latin1')
-  const form = await new Response(withoutContents, { headers: { 'Content-Type': type } })
-    .formData()
-    .catch(() => null)
-  const entries = [...(form ?? [])]
-  if (form === null || entries.length !== parts.length) throw damaged()
-  return entries.map(([name, value], index) => {
-    const { head, content } = parts[index] as RawPart
-    const isBase64 = /^content-transfer-encoding:\s*base64/im.test(head)
+  const parts = await parse(body, type).catch(error => {
+    throw error instanceof ApiError ? error : damaged()
+  })
+  let end = 0
+  return parts.map(({ name, fileName, isBase64, chunks }) => {
+    const start = end
+    for (const chunk of chunks) end += chunk.copy(body, end)
+    const content = body.subarray(start, end)
     return {
       name,
-      fileName: typeof value === 'string' ? null : value.name,
+      fileName,
       content: isBase64 ? Buffer.from(content.toString('latin1'), 'base64') : content,
     }
   })
 }
 
-/** `head` runs from the end of the delimiter to the end of the last header. */
-type RawPart = { readonly head: string; readonly content: Buffer }
-
-/** RFC 2046, section 5.1.1. @throws ApiError 400 */
-function splitParts(body: Buffer, delimiter: string): RawPart[] {
-  const parts: RawPart[] = []
-  const first = body.indexOf(delimiter)
-  if (first < 0) throw damaged()
-  for (let from = first + delimiter.length; body.toString('latin1', from, from + 2) !== '--'; ) {
-    const fileCount = parts.filter(({ head }) => /\bfilename\*?=/i.test(head)).length
-    if (parts.length - Math.min(fileCount, IMPORT_FILES_MAX) === PARTS_MAX)
-      throw new ApiError(
-        400,
-        'malformed-form',
-        `The form has more than ${PARTS_MAX} parts, apart from up to ${IMPORT_FILES_MAX} files.`,
-      )
-    const to = body.indexOf(`\r\n${delimiter}`, from)
-    const headBytes = body.subarray(from, from + HEAD_BYTES_MAX).indexOf(HEAD_END)
-    if (headBytes < 0 || to < from + headBytes) throw damaged()
-    parts.push({
-      head: body.toString('latin1', from, from + headBytes),
-      content: body.subarray(from + headBytes + HEAD_END.length, to),
-    })
-    from = to + '\r\n'.length + delimiter.length
+async function parse(body: Buffer, type: string): Promise<ParsedPart[]> {
+  const { Busboy } = await import('@fastify/busboy')
+  // Text fields are read as files too, because the caller wants their bytes.
+  const options = { isPartAFile: () => true, preservePath: true }
+  const parser = new Busboy({ headers: { 'content-type': type }, ...options })
+  const parts: ParsedPart[] = []
+  let hasFailed = false
+  let isComplete = false
+  const fail = (): void => {
+    hasFailed = true
   }
+  parser.on('error', fail)
+  parser.on('finish', () => {
+    isComplete = true
+  })
+  parser.on('file', (name, stream, fileName: string | undefined, encoding) => {
+    const chunks: Buffer[] = []
+    parts.push({ name, fileName: fileName ?? null, isBase64: encoding === 'base64', chunks })
+    stream.on('data', chunk => chunks.push(chunk)).on('error', fail)
+  })
+  for (let at = 0; at < body.length && !hasFailed; at += CHUNK_BYTES) {
+    parser.write(body.subarray(at, at + CHUNK_BYTES))
+    await setImmediate()
+    const fileCount = parts.filter(({ fileName }) => fileName !== null).length
+    if (partsSeenBy(parser) - Math.min(fileCount, IMPORT_FILES_MAX) > PARTS_MAX) throw tooMany()
+  }
+  parser.end()
+  // The parser does no I/O, so it has done all that it will do by the next turn of the event loop.
+  await setImmediate()
+  const hasAllParts = parts.length === partsSeenBy(parser) && parts.every(({ name }) => name)
+  if (hasFailed || !isComplete || !hasAllParts) throw damaged()
   return parts
+}
+
+/** The parser skips a part with invalid headers silently. Only its private counter shows that one is missing. */
+function partsSeenBy(parser: BusboyInstance): number {
+  return (parser as unknown as { _parser: { _nparts: number } })._parser._nparts
+}
+
+function tooMany(): ApiError {
+  const message = `The form has more than ${PARTS_MAX} parts, apart from up to ${IMPORT_FILES_MAX} files.`
+  return new ApiError(400, 'malformed-form', message)
 }
 
 function damaged(): ApiError {

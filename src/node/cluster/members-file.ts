@@ -1,8 +1,7 @@
 // Leaves the members' URLs in the data directory. The command line of this machine may never have asked since they
 // joined, and cannot once this node is dead.
-import { renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Log, MEMBERS_FILE, memberUrl, votersFirst } from '../../lib/index.js'
+import { type Log, MEMBERS_FILE, memberUrl, replaceFile, votersFirst } from '../../lib/index.js'
 import type { MembersState } from './cluster-connection.js'
 
 /** For a node with the cluster's own CA. @returns a function that stops it */
@@ -19,8 +18,7 @@ export function keepMembersFile(directory: string, state: MembersState, log: Log
       .join('\n')
     if (text === written) return
     try {
-      writeFileSync(`${path}.new`, `${text}\n`)
-      renameSync(`${path}.new`, path)
+      replaceFile(path, `${text}\n`, { fsync: false })
       written = text
     } catch (error) {
       log.warn({ error }, 'the list of members for the command line was not written')

@@ -1,81 +1,42 @@
 // Malformed requests get a 4xx with the standard JSON error body, never a 500.
 import { connect } from 'node:net'
 import fc from 'fast-check'
-import { jsonErrorPosition } from '../../../src/http/request/json-position.js'
 import { canonicalJson } from '../../../src/http/request/request-headers.js'
-import { cases, runs } from '../../support/depth.js'
+import { runs } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
 import { harnessStarter } from '../harness.js'
 
 const start = harnessStarter('10.0.0.0/24')
 
-t.test('malformed JSON is 400 and names the position', async t => {
-  const harness = await start(t)
-  for (const [text, position] of [
-    ['{"a":x}', 5],
-    ['{a:1}', 1],
-    ['{"a":1', 6],
-    ['[1,]', 3],
-    ['{"a":1}}', 7],
-    ['nul', 0],
-    ['"a\u0001"', 2],
-    ['"\\x"', 1],
-    ['{"a" 1}', 5],
-    ['{"a":1 "b"}', 7],
-    ['   ', 3],
-    ['01', 1],
-    ["{'a':1}", 1],
-    ['[1}', 2],
-    ['"abc', 4],
-  ] as const) {
-    const answer = await harness.call('POST', '/api/v1/networks', text)
-    t.match(answer, { status: 400, json: { reason: 'malformed-json', position } }, text)
-  }
-  const latin1 = await fetch(`${harness.url}/api/v1/networks`, {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: Buffer.from('{"description":"\xe9"}', 'latin1'),
-  })
-  t.equal(latin1.status, 400)
-})
-
-t.test('the position of an error is where the text stops being a prefix of JSON', async t => {
-  let checked = 0
-  const fragments = fc.array(
-    fc.constantFrom(
-      '{',
-      '}',
-      '[',
-      ']',
-      ',',
-      ':',
-      '"a"',
-      '1',
-      'true',
-      'nul',
-      ' ',
-      '-',
-      '"',
-      '\\u00',
-    ),
-    { maxLength: 12 },
-  )
-  fc.assert(
-    fc.property(fragments, parts => {
-      checked++
-      const text = parts.join('')
-      try {
-        JSON.parse(text)
-      } catch {
-        const position = jsonErrorPosition(text)
-        return position >= 0 && position <= text.length
-      }
-      return jsonErrorPosition(text) === text.length
-    }),
-    runs(2000),
-  )
-  t.equal(checked, cases(2000))
-})
+t.test(
+  'malformed JSON is 400, and the answer names the cause without quoting the body',
+  async t => {
+    const harness = await start(t)
+    for (const [text, cause] of [
+      ['{"password":hunter2}', /: Unexpected token\.$/],
+      [
+        `{"a":"${'x'.repeat(50)}","password":hunter2,"b":"${'x'.repeat(50)}"}`,
+        /: Unexpected token\.$/,
+      ],
+      ['hunter2', /: Unexpected token\.$/],
+      ['undefined', /: Unexpected token\.$/],
+      ['{"password":"hunter2" "b"}', /at position 22/],
+      ['{"password":"hunter2\\x"}', /at position 21/],
+      ['{"password":"hunter2', /Unterminated string/],
+      ['   ', /Unexpected end/],
+    ] as const) {
+      const answer = await harness.call('POST', '/api/v1/networks', text)
+      t.match(answer, { status: 400, json: { reason: 'malformed-json', error: cause } }, text)
+      t.notMatch(JSON.stringify(answer.json), /hunter|undefined/, text)
+    }
+    const latin1 = await fetch(`${harness.url}/api/v1/networks`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: Buffer.from('{"description":"\xe9"}', 'latin1'),
+    })
+    t.equal(latin1.status, 400)
+  },
+)
 
 t.test('only uncompressed JSON in UTF-8 is accepted', async t => {
   const harness = await start(t)

@@ -47,7 +47,7 @@ async function cursorOptions(path: string, io: ProcessIo): Promise<StreamOptions
     onProgress: async id => {
       // Output that is still in this process's buffer would be lost in a crash.
       await io.flushStdout?.()
-      await writeCursor(path, id)
+      writeCursor(path, id)
     },
   }
 }

@@ -224,7 +224,7 @@ function parseChoices(bytes: Buffer | undefined, schema: TObject): RequestOption
   try {
     choices = withoutNulls(schema, JSON.parse(text))
   } catch {
-    throw invalidValueError('choices', text.slice(0, 100), 'they must be JSON')
+    throw invalidValueError('choices', '…', 'they must be JSON')
   }
   const check = checksBySchema.get(schema) ?? compileCheck(schema, 'choices')
   checksBySchema.set(schema, check)
