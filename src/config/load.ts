@@ -74,7 +74,6 @@ export type Config = {
   readonly allowedHostNames: readonly string[]
   /** Those of them that `http.hosts` lists. */
   readonly listedHostNames: readonly string[]
-  readonly listsHostNames: boolean
   /** Addresses and CIDRs. */
   readonly trustedProxies: readonly string[]
   /** Has no trailing slash. If null, the URL is derived from each request. */
@@ -305,7 +304,6 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     corsOrigins: (values['http.cors_origins'] as readonly string[] | null) ?? [],
     allowedHostNames: hostNamesOf(values['http.hosts'] as readonly string[] | null, nodes, listen),
     listedHostNames: (values['http.hosts'] as readonly string[] | null) ?? [],
-    listsHostNames: values['http.hosts'] !== null,
     trustedProxies: (values['http.trusted_proxies'] as readonly string[] | null) ?? [],
     publicUrl: readPublicUrl(values['http.public_url'] as string | null),
     reportFontPath: values['reports.font'] as string | null,

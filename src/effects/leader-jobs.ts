@@ -77,8 +77,6 @@ export type LeaderJobsDependencies = RepeatingTaskDependencies &
     readonly hasDataToTidy: (cutoffs: TidyCutoffs) => boolean
     /** Finds released or expired allocations whose history has been pruned, so that they can be deleted too. */
     readonly pastAllocations: {
-      /** Whether every member runs a version that can delete them. */
-      readonly canDelete: () => boolean
       /** The oldest revision that history still contains. */
       readonly oldestRevision: () => number
       readonly search: (range: PruneScanRange, limit: number) => PrunableClaimSearch
@@ -195,12 +193,7 @@ export class LeaderJobs {
   async #deletePastAllocations(): Promise<void> {
     const { effectsOff, pastAllocations, entryTimeMs } = this.#dependencies
     const beforeRevision = pastAllocations.oldestRevision()
-    if (
-      effectsOff() ||
-      !pastAllocations.canDelete() ||
-      beforeRevision <= this.#endedAllocationScan.revision
-    )
-      return
+    if (effectsOff() || beforeRevision <= this.#endedAllocationScan.revision) return
     const nowMs = entryTimeMs()
     // The scan skips rows that a `least_recently_released` pool still needs. It starts over now and then, to delete
     // those that are no longer needed.

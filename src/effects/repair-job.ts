@@ -2,7 +2,7 @@
 // misplaces one from version 9 on, so one complete pass is enough for the life of the process.
 
 import type { GatewayView } from '../gateway/index.js'
-import { type Allocation, commandTable } from '../ledger/index.js'
+import type { Allocation } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import { submitJobCommand } from './job-commands.js'
 import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
@@ -19,7 +19,6 @@ export const repairJobDefaults = { pollMs: 2000, batchSize: 200 } as const
 /** Runs even while effects are off, since it does not depend on time and ends nothing. */
 export type RepairJobDependencies = Omit<LeaderWorkDependencies, 'effectsOff'> & {
   readonly gateway: Pick<GatewayView, 'submit'>
-  readonly commandVersion: () => number
   /** Reads off the main thread. */
   readonly misplacedClaims: (signal: AbortSignal) => AsyncIterable<readonly Allocation[]>
   readonly log: Pick<Log, 'info'>
@@ -50,9 +49,8 @@ export class RepairJob {
   }
 
   async #repairAll(): Promise<void> {
-    const { gateway, commandVersion, log } = this.#dependencies
-    const { since } = commandTable['allocations.repair']
-    if (!this.#work.isActive || commandVersion() < since) return
+    const { gateway, log } = this.#dependencies
+    if (!this.#work.isActive) return
     const found = await this.#findIds()
     const count = await this.#work.submitInBatches(found, this.#options.batchSize, ids =>
       submitJobCommand(gateway, { type: 'allocations.repair', ids }),

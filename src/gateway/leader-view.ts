@@ -22,10 +22,11 @@ const VIEW_REQUEST = 3
 const VIEW_RESPONSE = 4
 /** Limit on pending requests. Only operators trigger them, so there are few. */
 const PENDING_REQUESTS_MAX = 1_000
-/** Older releases accept only this many fields in a response, and send no field count in their request. */
-const LEGACY_FIELDS = 7
+/** A leader of 1.6.0 answers a probe with only this many fields. */
+const FIELDS_MIN = 7
+/** Sent as the body of a request, because a leader of 1.6.0 cuts its response to that many fields. */
 const FIELDS = 8
-/** Asks the leader to append an empty entry. Older releases take it for a request without a field count. */
+/** Asks the leader to append an empty entry. */
 const PROBE = 'probe'
 const STATES = ['probe', 'replicate', 'snapshot'] as const
 
@@ -76,13 +77,9 @@ export class LeaderViewExchange {
     const [type, sessionStart, id, body] = frame
     if (type === VIEW_REQUEST) {
       const localView = this.#localView(body === PROBE)
-      // A request's body is PROBE, or the number of view fields that its sender understands.
-      const fieldCount = isCount(body) ? body : LEGACY_FIELDS
-      const response =
-        localView === null
-          ? null
-          : [VIEW_RESPONSE, sessionStart, id, encodeView(localView).slice(0, fieldCount)]
-      if (response !== null) this.#dependencies.raft.sendApplication(from, packr.pack(response))
+      if (localView === null) return true
+      const response = [VIEW_RESPONSE, sessionStart, id, encodeView(localView)]
+      this.#dependencies.raft.sendApplication(from, packr.pack(response))
       return true
     }
     const request = sessionStart === this.#options.sessionStart ? this.#requests.get(id) : undefined
@@ -185,7 +182,7 @@ function encodeView({
 
 /** Returns null if the body is malformed. */
 function decodeView(body: unknown): LeaderView | null {
-  if (!Array.isArray(body) || body.length < LEGACY_FIELDS) return null
+  if (!Array.isArray(body) || body.length < FIELDS_MIN) return null
   const [leaderId, term, lastIndex, voters, votersOutgoing, learners, peers, ahead] =
     body as unknown[]
   if (!isCount(leaderId) || !isCount(term) || !isCount(lastIndex)) return null

@@ -51,8 +51,6 @@ export class App {
   streamingListCount = 0
   /** Only one backup runs at a time, as each makes an on-disk copy of the state. */
   backupUnderWay = false
-  /** Whether the log already says that an unknown host name was accepted. */
-  hasWarnedOfHostName = false
   readonly #connections: AppParts['connections']
 
   constructor(

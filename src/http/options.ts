@@ -86,8 +86,6 @@ export type HttpOptions = {
   readonly corsOrigins: readonly string[]
   /** Accepted Host names, in addition to that of `publicUrl`. */
   readonly allowedHostNames: readonly string[]
-  /** Whether `http.hosts` is set. */
-  readonly listsHostNames: boolean
   /** E.g. https://ipam.example.com; null = derived from each request. */
   readonly publicUrl: string | null
   /** Proxies whose X-Forwarded-For is trusted. */
@@ -150,7 +148,6 @@ export const defaultHttpOptions: HttpOptions = {
   dhcpInterfaces: [],
   corsOrigins: [],
   allowedHostNames: [],
-  listsHostNames: false,
   trustedProxies: [],
   publicUrl: null,
   tls: null,

@@ -35,8 +35,6 @@ export type Choices = {
   readonly oldServer: readonly string[]
   /** Let our own format clear fields, also if it has none of the columns that tell so. */
   readonly clearEmpty: boolean
-  /** Whether the cluster stores DHCP settings of any length in a network's custom fields. */
-  readonly hasLongSettings: boolean
   /** The name of the source that the import is a run of. */
   readonly source: string | null
   /** The time against which leases and expiry dates are checked. */
@@ -55,7 +53,6 @@ export const noChoices: Choices = {
   fileName: null,
   oldServer: [],
   clearEmpty: false,
-  hasLongSettings: true,
   source: null,
   nowMs: 0,
 }

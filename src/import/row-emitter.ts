@@ -182,8 +182,7 @@ export class RowEmitter {
     if (this.#collected !== null) this.#collected.push(row)
     else if (!('item' in row)) this.#push(row)
     else {
-      const keepsSettings = this.isExact && this.choices.hasLongSettings
-      const { item, notes } = fitToStoredFields(row.item, this.isExact, keepsSettings)
+      const { item, notes } = fitToStoredFields(row.item, this.isExact)
       this.#push({ ...row, item, notes: [...row.notes, ...notes] })
     }
   }

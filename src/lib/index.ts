@@ -78,7 +78,6 @@ export {
   HTTP_CLIENT,
   isBootUrl,
   NO_BOOT,
-  storedBoot,
 } from './dhcp/settings/boot.js'
 export {
   DHCP_LEASE_SECONDS,

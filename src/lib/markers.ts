@@ -11,7 +11,7 @@ type Fields = { readonly [name: string]: unknown } | undefined
 export const IMPORTED_TAG = 'status=dhcp'
 
 /** NetBox's API and import mark the runs that they make as IP ranges. No range overlaps one, and that API may open it. */
-export const rangeMarker = (isRange: boolean) => ({ ip_range: isRange })
+export const rangeMarker = { ip_range: true } as const
 export const isMarkedRange = (fields: Fields): boolean => fields?.ip_range === true
 
 /** NetBox's API and import mark networks created as aggregates; that API deletes only those with their aggregate. */

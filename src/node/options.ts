@@ -89,7 +89,6 @@ export function httpOptions(config: Config): HttpOptions {
     limits: limitOptions(config),
     corsOrigins: config.corsOrigins,
     allowedHostNames: config.allowedHostNames,
-    listsHostNames: config.listsHostNames,
     publicUrl: config.publicUrl,
     trustedProxies: config.trustedProxies,
     reports: { ...defaultHttpOptions.reports, fontPath: config.reportFontPath },

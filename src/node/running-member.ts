@@ -49,7 +49,6 @@ export function startMember(opened: NodeResources): RunningMember {
   const peerVersions = () => joining.peerVersions()
   // Stops this node if it turns out that its disk was rolled back.
   const conflicts = createHistoryConflictHandler({
-    peerVersions,
     store,
     directory,
     log,
@@ -83,7 +82,6 @@ export function startMember(opened: NodeResources): RunningMember {
     gateway,
     directory,
     selfCheck,
-    peerVersions,
     registry,
     log,
     fail,

@@ -5,7 +5,6 @@ import type { Authenticated } from '../auth/index.js'
 import { GatewayError, type ReadContext, type SubmitContext } from '../gateway/index.js'
 import {
   type Command,
-  DERIVED_PERMISSION_VERSION,
   type IdempotencyKey,
   type Origin,
   type Outcome,
@@ -178,11 +177,6 @@ export class Access {
     const context = { origin, principal, idempotency, timeoutMs, version }
     const outcome = this.#record(await this.#propose(command, context))
     activities.switchTo(this.activity)
-    // If the cluster reached DERIVED_PERMISSION_VERSION while the command was in flight, `read` no longer stands for
-    // `open`, so submit it again. The cluster passes that version only once, so this does not loop.
-    const isDenied = !outcome.ok && outcome.refusal.code === 'not-permitted'
-    const isOutdated = isDenied && permission !== this.#permissionToSend()
-    if (isOutdated) return this.submit(command, idempotency, version)
     return this.#redactOutcome(outcome, replayedFrom(outcome) !== null)
   }
 
@@ -310,15 +304,13 @@ export class Access {
   }
 
   /**
-   * The permission to send with a command. It is `open` if the request needs no token. Older releases cannot decode
-   * `open`, but they check only the permission that is sent, so `read` has the same effect there.
+   * The permission to send with a command. It is `open` if the request needs no token.
    */
   #permissionToSend(): Principal['permission'] {
     const [first = 'read'] = this.#required
     // If the caller relies on a grant, send only `read`: the ledger checks the grants against the command itself.
     if (!this.isOpen) return this.#reliesOnGrants(first) ? 'read' : first
-    const version = this.view.reads.cluster()?.commandVersion ?? 1
-    return version >= DERIVED_PERMISSION_VERSION ? 'open' : 'read'
+    return 'open'
   }
 
   #authorizationRefusal(): Refusal | null {

@@ -114,7 +114,7 @@ export {
   otherFamilyNetworksOf,
 } from './addresses/other-family.js'
 export { allPages } from './all-pages.js'
-export { correctAddresses, votingField } from './cluster/addition.js'
+export { correctAddresses } from './cluster/addition.js'
 export { type Attention, attentionCodes, attentionSeverities } from './cluster/attention.js'
 export { memberChangeBlockedReason, NO_THIRD_NODE } from './cluster/blockers.js'
 export {
@@ -218,7 +218,7 @@ export { changeSeenBy, isForEveryone } from './history/changes/readers.js'
 export { ANY_CHANGE } from './history/changes/search-changes.js'
 export type { WatchEnd, WatchSink } from './history/changes/watcher.js'
 export { undoRevision } from './history/undo/undo.js'
-export { canRestoreDeletions, readUndoOffers } from './history/undo/undo-offers.js'
+export { readUndoOffers } from './history/undo/undo-offers.js'
 export { historyStartMs, type PastOccupant, type Tenure, whoHad } from './history/who-had.js'
 export { freeKept } from './imports/free-kept.js'
 export { cancelMovedCloudReservations } from './imports/moved-reservations.js'

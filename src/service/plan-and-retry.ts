@@ -11,7 +11,7 @@ type PlannedWrite<Plan, Written> = {
   /** A refusal that shows an outdated plan, as `revision-mismatch` does. */
   readonly outdatedIf?: Refusal['code'] | undefined
   /** Whether the plan depends on which addresses are allocated. */
-  readonly mayRace?: () => boolean
+  readonly mayRace?: boolean
   /** What it throws is final. */
   readonly plan: (attempt: number, isOutdated: IsOutdated) => Promise<Plan>
   readonly submit: (plan: Plan, isOutdated: IsOutdated) => Promise<Written>
@@ -26,7 +26,7 @@ export async function planAndRetry<Plan, Written>(write: PlannedWrite<Plan, Writ
       // A run may have been made or opened meanwhile, or an address allocated where one was planned. Mostly these
       // refusals are final, so they get only one more attempt.
       const mayBeRace = code === 'address-taken' || code === 'allocation-ended'
-      return mayBeRace && attempt === 0 && write.mayRace?.() === true
+      return mayBeRace && attempt === 0 && write.mayRace === true
     }
     const plan = await write.plan(attempt, isOutdated)
     try {

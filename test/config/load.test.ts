@@ -221,8 +221,6 @@ t.test('allowed hosts are the configured names and those of nodes and listeners'
   })
   t.same(named.config.allowedHostNames, ['ipam.example.com', 'n1.example.com'])
   t.same(httpOptions(named.config).allowedHostNames, named.config.allowedHostNames)
-  t.equal(httpOptions(named.config).listsHostNames, true)
-  t.equal(httpOptions(load('{}').config).listsHostNames, false)
   for (const wrong of ['https://a.example', 'a.example:80', 'a b', ''])
     t.throws(() => load(`http: { hosts: ["${wrong}"] }`), /host names such as/, wrong)
 })

@@ -64,7 +64,6 @@ class Leader {
         storedRows: () => gateway.store.reads.retentionStats(),
         // Finds ended allocations whose history was pruned, so that they can be deleted too.
         pastAllocations: {
-          canDelete: () => true,
           oldestRevision: () => gateway.store.reads.oldestRevision(),
           search: (range, limit) => gateway.store.reads.searchPast(range, limit),
           pause: () => Promise.resolve(),

@@ -17,7 +17,7 @@ async function startJob(t: Test, commands: readonly Command[]) {
   store.onApplied(requests => outcomes.push(...requests.map(({ outcome }) => outcome)))
   store.apply([genesis, ...commands].map(command => entries.command(command)))
   const clock = new SimClock()
-  const node = { isLeader: true, version: 9, scans: 0, acceptedMax: Number.POSITIVE_INFINITY }
+  const node = { isLeader: true, scans: 0, acceptedMax: Number.POSITIVE_INFINITY }
   const submitted: Command[] = []
   const submit = async (command: Command) => {
     if (submitted.length >= node.acceptedMax)
@@ -31,7 +31,6 @@ async function startJob(t: Test, commands: readonly Command[]) {
     {
       gateway: { submit },
       isLeader: () => node.isLeader,
-      commandVersion: () => node.version,
       misplacedClaims: signal => {
         node.scans++
         return store.scans.misplacedClaims(signal)
@@ -51,11 +50,9 @@ async function startJob(t: Test, commands: readonly Command[]) {
   return { node, submitted, poll }
 }
 
-t.test('only a leader at version 9 looks, and it repairs in batches', async t => {
+t.test('only a leader looks, and it repairs in batches', async t => {
   const { node, submitted, poll } = await startJob(t, misplacing(5))
-  Object.assign(node, { version: 8 })
-  await poll()
-  Object.assign(node, { version: 9, isLeader: false })
+  node.isLeader = false
   await poll()
   t.equal(node.scans, 0)
   node.isLeader = true

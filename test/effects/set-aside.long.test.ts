@@ -36,7 +36,6 @@ async function leaderWithJobs(t: Test) {
       hasDataToTidy: () => false,
       storedRows: () => reads.retentionStats(),
       pastAllocations: {
-        canDelete: () => false,
         oldestRevision: () => 0,
         search: (range, limit) => reads.searchPast(range, limit),
         pause: () => Promise.resolve(),

@@ -36,7 +36,7 @@ async function withJobs(
         },
         storedRows: () => store.reads.retentionStats(),
         pastAllocations: {
-          ...{ canDelete: () => false, oldestRevision: () => 0, pause: () => Promise.resolve() },
+          ...{ oldestRevision: () => 0, pause: () => Promise.resolve() },
           search: (range, limit) => store.reads.searchPast(range, limit),
         },
         entryTimeMs: () => driver.entryTimeMs(),

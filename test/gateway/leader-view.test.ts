@@ -16,6 +16,7 @@ function node(role: RoleStatus['role'], sent: Uint8Array[]) {
   const raft = {
     roleStatus: () => ({ role, term: 3, leaderId: 1 }),
     status: () => ({ ...status, role, clocksAheadMs: 1_500 }) as unknown as RaftStatus,
+    probeDisks: () => {},
     sendApplication: (_to: number, frame: Uint8Array) => sent.push(frame),
   } as unknown as Raft
   // `sessionStart` counts the node's starts; requests and responses carry it. Any number will do.
@@ -25,32 +26,16 @@ function node(role: RoleStatus['role'], sent: Uint8Array[]) {
   )
 }
 
-t.test('a leader answers older nodes in the old format, and newer ones in full', async t => {
-  const [requests, responses] = [[] as Uint8Array[], [] as Uint8Array[]]
-  const follower = node('follower', requests)
-  const leader = node('leader', responses)
-  const view = follower.ask(1_000)
-  leader.onFrame(2, requests[0] as Uint8Array)
-  follower.onFrame(1, responses[0] as Uint8Array)
-  // `clocksAheadMs`, the offset of the nodes' clocks from cluster time, is the field that older versions lack.
-  t.match(await view, { leaderId: 1, progress: [peer], clocksAheadMs: 1_500 })
-
-  const [type, sessionStart, id] = unpackFrame(requests[0] as Uint8Array) as number[]
-  // An older node's request. The response must have only the seven fields that it knows.
-  leader.onFrame(2, packr.pack([type, sessionStart, id, null]))
-  const [, , , body] = unpackFrame(responses[1] as Uint8Array) as unknown[]
-  t.equal((body as unknown[]).length, 7)
-
-  const again = follower.ask(1_000)
-  const [, , nextId] = unpackFrame(requests[1] as Uint8Array) as number[]
-  // The same short body as an older leader's response (frame type 4).
-  follower.onFrame(1, packr.pack([4, sessionStart, nextId, body]))
-  t.match(
-    await again,
-    { leaderId: 1, clocksAheadMs: null },
-    'an older leader reports no clock offset',
-  )
-})
+for (const probesDisks of [false, true])
+  t.test(`a leader answers ${probesDisks ? 'a probe' : 'a request'} with every field`, async t => {
+    const requests: Uint8Array[] = []
+    const responses: Uint8Array[] = []
+    const follower = node('follower', requests)
+    const view = follower.ask(1_000, { probesDisks })
+    node('leader', responses).onFrame(2, requests[0] as Uint8Array)
+    follower.onFrame(1, responses[0] as Uint8Array)
+    t.match(await view, { leaderId: 1, progress: [peer], clocksAheadMs: 1_500 })
+  })
 
 t.test('what an older leader does not measure is unknown, and counts for the node', async t => {
   const requests: Uint8Array[] = []
@@ -60,7 +45,8 @@ t.test('what an older leader does not measure is unknown, and counts for the nod
   t.equal(request?.length, 4, 'an older leader can read the request')
   const body = [1, 3, 5, [1, 2], [], [], [[2, 1, 5, true]]]
   follower.onFrame(1, packr.pack([4, request?.[1], request?.[2], body]))
-  const { progress } = await view
+  const { progress, clocksAheadMs } = await view
+  t.equal(clocksAheadMs, null, 'a leader of 1.6.0 answers a probe with seven fields')
   t.strictSame(progress, [{ ...peer, nodeId: 2 }])
   t.ok(canStore(progress[0]))
 })

@@ -1,5 +1,6 @@
 // Tests the compact forms in which a preview holds its rows, each against the plain form that it stands for.
 
+import { deflateRawSync } from 'node:zlib'
 import { parse } from 'csv-parse/sync'
 import { clause, uncoded } from '../../src/import/clauses/clause.js'
 import { AddressSet } from '../../src/import/completeness/address-set.js'
@@ -9,7 +10,6 @@ import { packRows, reasonOf, type ShownRow, unpackRows } from '../../src/import/
 import { emptyAddress, emptyNetwork, type Item, type ParsedRow } from '../../src/import/rows.js'
 import { CsvRecords } from '../../src/import/tables/csv-records.js'
 import { readDelimitedText } from '../../src/import/tables/separated.js'
-import { SHORT_IMPORT_VERSION } from '../../src/ledger/index.js'
 import { releaseBytes } from '../../src/lib/release-bytes.js'
 import { t } from '../support/tap.js'
 
@@ -93,32 +93,35 @@ t.test('packed rows of every shape come back as they were', async t => {
   t.strictSame(packed.at(300), rows[300])
 })
 
-t.test('shown rows are the same in both stored forms, and smaller in the new one', async t => {
-  const plain = Array.from({ length: 500 }, (_, n): ShownRow => {
-    const [row, value] = [n + 2, `10.0.${n >> 8}.${n & 255}`]
-    const verdict = { result: 'add', reason: null, clauses: [], changes: [] } as const
-    return { row, sheet: null, type: 'address', value, ...verdict, cells: [`host-${n}`, value] }
-  })
-  const first = plain[0] as ShownRow
-  const varied: ShownRow[] = [
-    { ...first, row: 9, sheet: 'Büro', type: 'network', value: '10.0.0.0/24', cells: null },
-    { ...first, result: 'change', changes: [{ field: 'mac', from: null, to: 'a' }], cells: [] },
-    {
-      ...first,
-      result: 'left-out',
-      value: '',
-      ...reasonOf([uncoded('no address')]),
-      cells: ['a', '', '1'],
-    },
-    { ...first, ...reasonOf([clause('row-exists'), clause('row-name'), uncoded('a; b')]) },
-    first,
-  ]
-  for (const rows of [plain, varied, []])
-    for (const version of [SHORT_IMPORT_VERSION - 1, SHORT_IMPORT_VERSION])
-      t.strictSame(unpackRows(packRows(rows, version)), rows)
-  const sizeAt = (version: number) => packRows(plain, version).length
-  t.ok(sizeAt(SHORT_IMPORT_VERSION) < 0.7 * sizeAt(SHORT_IMPORT_VERSION - 1))
-})
+t.test(
+  'shown rows are read back as they were stored, and are smaller than a compressed list',
+  async t => {
+    const plain = Array.from({ length: 500 }, (_, n): ShownRow => {
+      const [row, value] = [n + 2, `10.0.${n >> 8}.${n & 255}`]
+      const verdict = { result: 'add', reason: null, clauses: [], changes: [] } as const
+      return { row, sheet: null, type: 'address', value, ...verdict, cells: [`host-${n}`, value] }
+    })
+    const first = plain[0] as ShownRow
+    const varied: ShownRow[] = [
+      { ...first, row: 9, sheet: 'Büro', type: 'network', value: '10.0.0.0/24', cells: null },
+      { ...first, result: 'change', changes: [{ field: 'mac', from: null, to: 'a' }], cells: [] },
+      {
+        ...first,
+        result: 'left-out',
+        value: '',
+        ...reasonOf([uncoded('no address')]),
+        cells: ['a', '', '1'],
+      },
+      { ...first, ...reasonOf([clause('row-exists'), clause('row-name'), uncoded('a; b')]) },
+      first,
+    ]
+    for (const rows of [plain, varied, []]) t.strictSame(unpackRows(packRows(rows)), rows)
+    const list = plain.map(({ clauses: _, ...row }) => row)
+    const packedList = deflateRawSync(JSON.stringify(list), { level: 1 }).toString('base64')
+    t.strictSame(unpackRows(packedList), plain, 'a list, as release 1.0.0 stored it, is still read')
+    t.ok(packRows(plain).length < 0.7 * packedList.length)
+  },
+)
 
 t.test('a set of addresses tells neighbours apart', async t => {
   const ips =

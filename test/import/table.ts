@@ -13,20 +13,7 @@ import { isAsExpected, samples, samplesFolder } from './samples.js'
 
 /** The state of a new, empty cluster. */
 const emptyState: PlanningState = {
-  hasModelVersion: true,
-  hasCloudFlag: true,
   surroundings: () => ({ exact: null, containing: [], inside: [] }),
-  hasAccessVersion: true,
-  hasZoneVersion: true,
-  hasDhcpVersion: true,
-  hasEditVersion: true,
-  hasHostVersion: true,
-  hasRecordVersion: true,
-  hasTxtAsterisks: true,
-  zonesMax: Number.POSITIVE_INFINITY,
-  hasNameSources: true,
-  hasGiveBack: true,
-  hasDomainTexts: true,
   recordsOf: () => [],
   hostsAround: () => [],
   needsGrants: false,

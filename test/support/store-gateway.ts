@@ -161,6 +161,12 @@ export class StoreGateway implements GatewayView {
     return this.#lastOutcome
   }
 
+  /** Raises the command version, as a node does before it serves the data of an earlier release. */
+  raiseVersion(version = COMMAND_VERSION): void {
+    const context = { origin: SYSTEM_ORIGIN, idempotency: null, timeoutMs: 0, version }
+    this.apply({ type: 'genesis', clusterId: 100, clusterUuid: 'c-1', members: [] }, context)
+  }
+
   /** Drops all history so far, as the retention job eventually would. Only the entry about the pruning is left. */
   pruneAll(): void {
     do {

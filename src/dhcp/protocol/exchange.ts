@@ -10,7 +10,6 @@ import {
   equipmentOf,
   formatIpv4,
   fqdnOf,
-  HINT_VERSION,
   hasMac,
   holderOfMac,
   holdersOf,
@@ -23,7 +22,6 @@ import {
   leaseSecondsWithin,
   type Network,
   ownAddress,
-  PROMISE_VERSION,
   type SharedWire,
 } from '../../ledger/index.js'
 import { IMPORTED_TAG, withHostSettings } from '../../lib/index.js'
@@ -130,10 +128,7 @@ export function equipmentAt(exchange: Exchange, address: number): 'barred' | 'se
   const role = equipmentOf(network, reads.cluster()).get(address)
   if (role === undefined)
     return reads.plan.isServerOfHost(network.id, formatIpv4(address)) ? 'server' : null
-  // From PROMISE_VERSION until just before HINT_VERSION, the ledger refuses every lease of a server's address.
-  return isServer(role) && (!supportsPromises(exchange) || supportsHints(exchange))
-    ? 'server'
-    : 'barred'
+  return isServer(role) ? 'server' : 'barred'
 }
 
 /**
@@ -143,15 +138,6 @@ export function equipmentAt(exchange: Exchange, address: number): 'barred' | 'se
 function isNetworkOrBroadcast({ local, mask = 0 }: Arrival, address: number): boolean {
   const hostBits = ~mask
   return hostBits > 1 && [local & mask, local | hostBits].includes(address | 0)
-}
-
-/**
- * Whether the cluster supports hints. A restored node is the cluster's only member, so it need not wait until the
- * command version is raised.
- */
-export function supportsHints({ reads }: Exchange): boolean {
-  const cluster = reads.cluster()
-  return (cluster?.commandVersion ?? 1) >= HINT_VERSION || cluster?.lostLeases?.backup !== undefined
 }
 
 /** Whether the client is identified only by its MAC address, and not by a distinct client identifier. */
@@ -182,11 +168,6 @@ export function isFormerAddress(exchange: Exchange, address: number): boolean {
   )
 }
 
-/** Whether the cluster's command version supports promises. */
-export function supportsPromises({ reads }: Exchange): boolean {
-  return (reads.cluster()?.commandVersion ?? 1) >= PROMISE_VERSION
-}
-
 /** The client's static address, or else its lease, provided that the scope's rules still allow that lease. */
 export function ownAllocationOf(exchange: Exchange): Allocation | null {
   const { reads, network, client, ruling, nowMs } = exchange
@@ -214,7 +195,7 @@ export function endedAt({ reads }: Exchange, address: number): Allocation | null
 
 /** Whether the address is on hold only because of promises to this client's device. */
 export function isHeldForClient(exchange: Exchange, address: number): boolean {
-  const claim = supportsPromises(exchange) ? claimAt(exchange, address) : null
+  const claim = claimAt(exchange, address)
   if (claim === null || claim.status === 'allocated' || !belongedToClient(exchange, claim))
     return false
   const promises = exchange.reads.plan.promisesOf(claim, exchange.nowMs)

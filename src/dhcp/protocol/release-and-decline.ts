@@ -11,7 +11,6 @@ import {
   leaseAt,
   namesThisServer,
   ownAllocationOf,
-  supportsPromises,
 } from './exchange.js'
 
 type Dependencies = {
@@ -58,7 +57,7 @@ export class Endings {
   /** @returns null if nothing was promised */
   async #giveUp(exchange: Exchange, address: number, isDecline: boolean): Promise<Reason | null> {
     const { reads, client, nowMs } = exchange
-    const claim = supportsPromises(exchange) ? claimAt(exchange, address) : null
+    const claim = claimAt(exchange, address)
     if (claim === null) return null
     // A held address that is declined stays held: another device uses it. A live lease is another client's.
     if (claim.status === 'allocated' ? isDhcpLease(claim) : isDecline) return null

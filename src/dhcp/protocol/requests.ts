@@ -14,8 +14,6 @@ import {
   nak,
   ownAllocationOf,
   secondsFor,
-  supportsHints,
-  supportsPromises,
   type Verdict,
 } from './exchange.js'
 import { isInRange } from './offers.js'
@@ -79,8 +77,7 @@ async function probeFirst(parts: Parts, before: Exchange, address: number): Prom
 /** Acknowledges a static address, after recording in the ledger for how long the client may use it. */
 function promise(parts: Parts, exchange: Exchange, own: Allocation): Verdict | Promise<Verdict> {
   const [address, seconds] = [Number(own.first), secondsFor(exchange, own)]
-  if (seconds < 1 || !supportsPromises(exchange))
-    return grant(exchange, { type: 'ack', reason: 'static', address, own })
+  if (seconds < 1) return grant(exchange, { type: 'ack', reason: 'static', address, own })
   const command = { type: 'dhcp.promise', id: own.id, ...exchange.client, seconds } as const
   return acknowledge(parts, exchange, command, { reason: 'static', secondsMax: seconds })
 }
@@ -99,7 +96,7 @@ async function lease(
     equipmentAt(exchange, address) === 'server' ||
     (isHinted && request.ciaddr === address)
   const isPxe = isFirmware(request) && hasPlainKey(exchange)
-  const clientFlags = supportsHints(exchange) && {
+  const clientFlags = {
     ...(isOwn && { isOwn }),
     ...(isPxe && { isPxe }),
   }

@@ -8,7 +8,7 @@ import {
   isUnheld,
   unsureUntilMs,
 } from '../../ledger/index.js'
-import { claimAt, type Exchange, supportsHints } from './exchange.js'
+import { claimAt, type Exchange } from './exchange.js'
 
 export function isUnsure({ network, reads, nowMs }: Exchange): boolean {
   return unsureUntilMs(network, { cluster: reads.cluster(), nowMs }) !== null
@@ -31,7 +31,6 @@ export function isOnlyHint({ network, reads, nowMs }: Exchange, claim: Allocatio
 
 /** Whether the address's occupant is unconfirmed, so that a client that actually uses the address may replace it. */
 export function isInDoubt(exchange: Exchange, address: number): boolean {
-  if (!supportsHints(exchange)) return false
   const [{ plan }, at] = [exchange.reads, { family: 4, value: BigInt(address) } as const]
   const { occupant } = plan.useOf(DEFAULT_VRF_ID, at)
   if (occupant?.kind !== 'reservation') return isOnlyHint(exchange, claimAt(exchange, address))

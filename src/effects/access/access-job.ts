@@ -8,7 +8,6 @@ import {
   type Loss,
   lossOfWebhook,
   NOWHERE,
-  PROMISE_VERSION,
   REVIEWED_USERS_MAX,
   REVOKED_TOKEN,
   type User,
@@ -27,7 +26,6 @@ export type AccessJobDependencies = LeaderWorkDependencies & {
   readonly gateway: Pick<GatewayView, 'submit'>
   /** Do not cache: installing a snapshot may replace this object. */
   readonly reads: () => {
-    cluster(): { readonly commandVersion?: number } | null
     identities(): IdentityView
     readonly webhooks: { allWebhooks(): readonly Webhook[] }
     openAlertsOf(networkId: number): readonly Alert[]
@@ -67,7 +65,6 @@ export class AccessJob {
     const { gateway, dependsOnProvider, entryTimeMs } = this.dependencies
     const { providerTtlMs, ...policy } = this.options
     const reads = this.dependencies.reads()
-    if ((reads.cluster()?.commandVersion ?? 1) < PROMISE_VERSION) return
     const [identities, timeMs] = [reads.identities(), entryTimeMs()]
     const linkedUserIds = identities
       .users()

@@ -14,7 +14,6 @@ import {
   type NetworkUse,
   NOWHERE,
   networkConditions,
-  PROMISE_VERSION,
   type ScopePlan,
   scopeConditions,
 } from '../../ledger/index.js'
@@ -86,7 +85,6 @@ export function* scopesToReview(
   reads: AlertReads,
   nowMs: number,
 ): Generator<AlertSubject | null, void> {
-  if (versionOf(reads) < PROMISE_VERSION) return
   const open = new Map<number, Alert[]>(reads.plan.scopes().map(({ id }) => [id, []]))
   for (const alert of pagesOf(page => reads.openAlertPage(page))) {
     if (isScopeAlert(alert))

@@ -35,7 +35,6 @@ export class SourceJob {
     this.#work.close()
   }
 
-  /** Sources exist only once every node knows the command, so an older cluster is never sent it. */
   async #review(): Promise<Sleep> {
     if (!this.#work.isActive) return
     const { gateway, openAlerts, entryTimeMs } = this.dependencies

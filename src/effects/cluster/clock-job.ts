@@ -58,7 +58,7 @@ export type ClockJobDependencies = {
   readonly timeMs: () => number
   /** True after a restore, until `ipam effects on`. Nothing expires meanwhile. */
   readonly effectsOff: () => boolean
-  /** Whether DHCP is served, under a command version that extends its leases by downtime. */
+  /** Whether DHCP is served. Its leases are extended by downtime. */
   readonly keepsDhcpLeases: () => boolean
   /** How many leases, holds and reservations have expired by that time. */
   readonly expiredCountAt: (timeMs: number) => number

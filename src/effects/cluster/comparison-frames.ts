@@ -1,5 +1,4 @@
-// The messages of a state comparison. Releases up to 1.4.0 send a request without a body, and ignore the body of one
-// that they receive. They always answer with the full hash.
+// The messages of a state comparison.
 import { Packr } from 'msgpackr'
 import type { SliceCursor, StateSlice } from '../../lib/index.js'
 
@@ -9,7 +8,7 @@ const packr = new Packr({ useRecords: false, structuredClone: false })
 export const HASH_REQUEST = 10
 export const HASH_RESPONSE = 11
 export const VERDICT = 12
-/** A node asks for a round with a response for this index. Older leaders would warn about a new frame type. */
+/** A node asks for a round with a response for this index. */
 export const ROUND_WANTED = 0
 const SLICED_HASH_VERSION = 1
 
@@ -20,8 +19,7 @@ export type RequestedSlice = SliceCursor & StateSlice
  * The text before the colon of a hash. Every release compares only hashes that agree in it. It names the slice, because
  * the rounds of an idle cluster have the same index, and a late answer must not be taken for a different state.
  */
-export function hashTag(schema: number, slice: RequestedSlice | undefined): string {
-  if (slice === undefined) return String(schema)
+export function hashTag(schema: number, slice: RequestedSlice): string {
   const keys = Object.entries(slice.before).map(([table, key]) => `${table}<${key}`)
   return [schema, `sliced-${SLICED_HASH_VERSION}`, slice.rows, ...keys].join('/')
 }

@@ -55,10 +55,8 @@ export type StateComparisonDependencies = FirstComparisonDependencies &
     /** The state's hash at exactly this index, once applied; null if that index has already been passed. */
     readonly hashAt: (
       index: number,
-      slice?: StateSlice,
+      slice: StateSlice,
     ) => Promise<{ readonly hash: string; readonly slice?: SliceResult } | null>
-    /** Whether that node is known to run a release that can only hash the whole state. */
-    readonly needsFullHash: (nodeId: number) => boolean
     /** Whether this node's check of its own state found damage. Waits for a check that is running. */
     readonly findsDamage: () => Promise<boolean>
     readonly log: Pick<Log, 'info' | 'warn' | 'error'>
@@ -75,7 +73,7 @@ const ROUND_KEPT_MS = 20_000
 
 type Round = {
   readonly index: number
-  readonly slice: RequestedSlice | undefined
+  readonly slice: RequestedSlice
   readonly asked: readonly number[]
   readonly voters: readonly number[]
   /** Node id → `tag:hash`, or null if the node could not provide one. */
@@ -91,7 +89,7 @@ type Round = {
 /** This node's part in a round, from the request until the verdict. */
 type Attempt = {
   readonly index: number
-  readonly slice: RequestedSlice | undefined
+  readonly slice: RequestedSlice
   result?: SliceResult
   hasFailed: boolean
   readonly cancelTimeout: () => void
@@ -134,9 +132,9 @@ export class StateComparison {
     const frame = decode(bytes)
     if (frame === null) return false
     const [type, index, body] = frame
-    if (type === HASH_REQUEST)
-      void this.#answer(from, index, isRequestedSlice(body) ? body : undefined)
-    else if (type === HASH_RESPONSE) this.#onAnswer(from, index, body)
+    if (type === HASH_REQUEST) {
+      if (isRequestedSlice(body)) void this.#answer(from, index, body)
+    } else if (type === HASH_RESPONSE) this.#onAnswer(from, index, body)
     else this.#onVerdict(from, index, Array.isArray(body) ? (body as unknown[]) : [])
     return true
   }
@@ -167,16 +165,13 @@ export class StateComparison {
    * when the request arrives.
    */
   #startRound(): void {
-    const { raft, clock, needsFullHash } = this.#dependencies
+    const { raft, clock } = this.#dependencies
     const { role, lastIndex: index, membership } = raft.status()
     if (role !== 'leader' || this.#round !== null) return
     const asked = this.#members()
     if (asked.length < 2) return
     const { answerMs, everyMs, sliceRows } = this.#options
-    // The full hash keeps old and new releases comparable during an upgrade, when a difference is most likely.
-    const slice = asked.some(needsFullHash)
-      ? undefined
-      : { ...this.#rotation.next(), rows: sliceRows }
+    const slice = { ...this.#rotation.next(), rows: sliceRows }
     // Lost requests and responses are not retried; the next round covers them.
     const cancelTimeout = clock.after(Math.min(answerMs, everyMs), () => this.#finishRound())
     this.#round = {
@@ -190,13 +185,13 @@ export class StateComparison {
       startedMs: clock.wallMs(),
       cancelTimeout,
     }
-    const frame = encode(HASH_REQUEST, index, slice ?? null)
+    const frame = encode(HASH_REQUEST, index, slice)
     for (const nodeId of asked)
       if (nodeId !== this.#options.nodeId) raft.sendApplication(nodeId, frame)
     void this.#answer(this.#options.nodeId, index, slice)
   }
 
-  async #answer(to: number, index: number, slice: RequestedSlice | undefined): Promise<void> {
+  async #answer(to: number, index: number, slice: RequestedSlice): Promise<void> {
     const { clock, log } = this.#dependencies
     this.#first.onRound()
     this.#rotation.onRound()
@@ -211,7 +206,7 @@ export class StateComparison {
       log.warn({ index, error: String(error) }, 'the state could not be hashed for a comparison')
     }
     if (this.#attempt !== attempt) return
-    if (hash === null || slice === undefined) this.#respond(to, index, hash)
+    if (hash === null) this.#respond(to, index, hash)
     else this.#respond(to, index, [hash, slice.step, this.#rotation.missedBefore(slice)])
   }
 
@@ -221,7 +216,7 @@ export class StateComparison {
     const { index, slice } = attempt
     const stateHash = await hashAt(index, slice)
     if (stateHash === null || this.#attempt !== attempt) return null
-    if (slice !== undefined && stateHash.slice !== undefined) {
+    if (stateHash.slice !== undefined) {
       attempt.result = stateHash.slice
       this.#rotation.onVerified(slice, stateHash.slice)
     }
@@ -248,11 +243,9 @@ export class StateComparison {
   #completeAttempt({ slice, result, cancelTimeout }: Attempt): void {
     cancelTimeout()
     this.#attempt = null
-    if (slice !== undefined) {
-      // Success with a later slice must not hide that one slice fails every time.
-      if (result === undefined || this.#rotation.missedBefore(slice) !== null) return
-      this.#rotation.onCompared(slice, result)
-    }
+    // Success with a later slice must not hide that one slice fails every time.
+    if (result === undefined || this.#rotation.missedBefore(slice) !== null) return
+    this.#rotation.onCompared(slice, result)
     this.#failureCount = 0
   }
 
@@ -266,7 +259,7 @@ export class StateComparison {
     if (index === ROUND_WANTED) this.#onRoundWanted()
     if (round?.index !== index || !round.asked.includes(from)) return
     const [hash, step, missed]: unknown[] = Array.isArray(body) ? body : [body]
-    const isForEarlierRound = step !== undefined && step !== round.slice?.step
+    const isForEarlierRound = step !== undefined && step !== round.slice.step
     if (isForEarlierRound) return
     if (isSliceCursor(missed)) this.#rotation.onMissed(missed)
     round.answers.set(from, typeof hash === 'string' ? hash : null)

@@ -1,9 +1,7 @@
 // Checks the Host header of requests that carry no token.
 import { isIP } from 'node:net'
 import { ApiError } from '../answer/api-error.js'
-import type { App } from '../app.js'
 import type { Call } from '../call.js'
-import { predatesHostCheck } from './older-cluster.js'
 
 const NAME_CHARS_MAX = 253
 
@@ -20,27 +18,11 @@ export function requireKnownHost({ request, app }: Call): void {
   const { allowedHostNames, publicUrl } = app.options
   if (allowedHostNames.includes(name)) return
   if (publicUrl !== null && new URL(publicUrl).hostname === name) return
-  if (request.headers.origin === undefined && admitsAnyName(app, name)) return
   throw new ApiError(
     403,
     'unknown-host',
     `This server does not recognize the host name ${name.slice(0, NAME_CHARS_MAX)}: add it to http.hosts or http.public_url, or send a token.`,
   )
-}
-
-/**
- * A cluster that was created before the Host check existed accepts any name until its host names are configured, so
- * that an upgrade does not lock out its existing clients. The first such request logs a warning.
- */
-function admitsAnyName(app: App, name: string): boolean {
-  if (app.options.listsHostNames || !predatesHostCheck(app.service.nodeView.reads)) return false
-  if (!app.hasWarnedOfHostName)
-    app.log.warn(
-      { host: name.slice(0, NAME_CHARS_MAX) },
-      'requests without a token are accepted under any host name; set http.hosts to keep other websites out',
-    )
-  app.hasWarnedOfHostName = true
-  return true
 }
 
 /** Lowercases the host and strips the port, IPv6 brackets and trailing dot. */

@@ -182,11 +182,6 @@ export function writeCursor(afterId: number): string {
   return Buffer.from(`after:${afterId}`).toString('base64url')
 }
 
-/** Whether `writeCursor` made it. */
-export function isIdCursor(cursor: string): boolean {
-  return digitsOf(cursor) !== undefined
-}
-
 function digitsOf(cursor: string): string | undefined {
   return /^after:(\d{1,15})$/.exec(Buffer.from(cursor, 'base64url').toString('latin1'))?.[1]
 }

@@ -1,5 +1,3 @@
-// Status and messages for each refusal (rejected command) about DNS zones and records.
-import { ZONES_MAX } from '../../ledger/index.js'
 import type { Refusals } from './refusal-table.js'
 
 export const zoneRefusals = {
@@ -69,10 +67,7 @@ export const zoneRefusals = {
   },
   'too-many-zones': {
     status: 409,
-    english: ({ max }) =>
-      max < ZONES_MAX
-        ? `There are ${max} zones, which is the limit until every node is upgraded and no node sets upgrade.hold. The limit is then ${ZONES_MAX}.`
-        : `There are ${max} zones, which is the limit.`,
+    english: ({ max }) => `There are ${max} zones, which is the limit.`,
     chinese: 'DNS区域数量已达上限',
   },
   'vrf-has-zones': {

@@ -42,16 +42,12 @@ type Cleaner = (text: string | null) => string | null
 
 /**
  * A copy of the item whose texts fit the stored fields, with a note for each change.
- * @param isExact only what cannot be stored is changed; otherwise white space is tidied too
- * @param keepsSettings a network's DHCP settings stay whole, as the ledger has other limits for them
+ * @param isExact only what cannot be stored is changed; otherwise white space is tidied too. A network's DHCP
+ * settings then stay whole, as the ledger has other limits for them
  */
 export function fitToStoredFields<
   ItemType extends Pick<Item, 'type'> & { readonly details?: TextFields },
->(
-  item: ItemType,
-  isExact = false,
-  keepsSettings = false,
-): { readonly item: ItemType; readonly notes: Clause[] } {
+>(item: ItemType, isExact = false): { readonly item: ItemType; readonly notes: Clause[] } {
   const notes: Clause[] = []
   const input = item as TextFields
   const [line, lines] = isExact ? [storableLine, storableLines] : [cleanLine, cleanMultiline]
@@ -80,7 +76,7 @@ export function fitToStoredFields<
   if (input.labels !== undefined) fitted.labels = fitLabels(input.labels, notes)
   if (input.customFields !== undefined)
     fitted.customFields =
-      keepsSettings && item.type === 'network'
+      isExact && item.type === 'network'
         ? fitBesideSettings(input.customFields, notes)
         : fitFields(input.customFields, isExact, notes)
   if (typeof input.vrf === 'string') fitted.vrf = truncate('VRF', line(input.vrf), NAME_MAX, notes)

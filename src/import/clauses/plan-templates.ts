@@ -48,6 +48,7 @@ export const planTemplates = {
   'row-rows-differ-in': 'the rows differ in {fields}',
   'row-rd-taken': 'the VRF {name} has its rd {rd}',
   'row-vrf-renamed': 'it is {name} here, as {other} has another rd',
+  // Only previews that earlier releases stored have this clause.
   'row-needs-upgrade': 'it needs every node upgraded, and upgrade.hold lifted',
   'row-too-many-tags': 'there are {n} tags already',
   'row-holder-in-row': 'row {row} has its holder {name} too',

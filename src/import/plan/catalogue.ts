@@ -6,7 +6,7 @@ import type { FieldItem, TagItem } from '../rows.js'
 import { detailsOf } from './details.js'
 import { entryFields } from './entry-fields.js'
 import type { Merger } from './merger.js'
-import { addVerdict, leftOut, NEEDS_UPGRADE, refused, type Verdict } from './verdict.js'
+import { addVerdict, leftOut, refused, type Verdict } from './verdict.js'
 
 export class CataloguePlanner {
   /** By name; null for one that this import creates. Read when first needed. */
@@ -28,7 +28,6 @@ export class CataloguePlanner {
           command: { type: 'tag.update', id: known.id, ifRevision: null, set },
         }),
       })
-    if (!merger.state.hasAccessVersion) return leftOut(NEEDS_UPGRADE)
     if (this.#tags.size >= TAGS_MAX) return leftOut(clause('row-too-many-tags', { n: TAGS_MAX }))
     this.#tags.set(name, null)
     const command = { type: 'tag.create', name, color, description, ...detailsOf(item) } as const
@@ -57,7 +56,6 @@ export class CataloguePlanner {
           command: { type: 'custom-field.update', id: known.id, ifRevision: null, set },
         }),
       })
-    if (!merger.state.hasEditVersion) return leftOut(NEEDS_UPGRADE)
     const definition = {
       entityType,
       fieldName,

@@ -2,7 +2,7 @@
 import type { DetailChanges } from '../../ledger/index.js'
 import type { ItemDetails } from '../rows.js'
 
-/** @returns `{}` if the item has no details, so that nodes on older versions can still apply the command */
+/** @returns `{}` if the item has no details */
 export function detailsOf({ title = null, tags = [], customFields = {} }: ItemDetails): {
   readonly details?: DetailChanges
 } {

@@ -6,7 +6,6 @@ import {
   type Cidr,
   type CustomFieldChanges,
   DEFAULT_VRF_NAME,
-  dnsNameOf,
   fieldsOfHost,
   hasHostTerms,
   hostOfFields,
@@ -23,7 +22,6 @@ import { gives } from '../tables/export-row-fields.js'
 import { SERVED } from './entry-fields.js'
 import type { Merger, Obstacles } from './merger.js'
 import type { PlanningState } from './types.js'
-import { NEEDS_UPGRADE } from './verdict.js'
 
 type Site = { readonly vrf: string; readonly network: Cidr | undefined }
 
@@ -97,12 +95,9 @@ function fieldNamesOf({ dhcpSettings, otherMacs }: AddressItem): string[] {
 function obstacleOf(
   state: PlanningState,
   { vrf, network }: Site,
-  { own, ip, dhcpSettings }: AddressItem,
+  { own, ip }: AddressItem,
   stored: Allocation | null,
 ): Clause | null {
-  if (!state.hasHostVersion) return NEEDS_UPGRADE
-  const domain = String(dhcpSettings?.dhcp_domain ?? '')
-  if (domain !== '' && dnsNameOf(domain) === null && !state.hasDomainTexts) return NEEDS_UPGRADE
   // Our own export brings back whatever was stored.
   if (vrf !== DEFAULT_VRF_NAME && !own) return clause('row-vrf-not-served')
   const { family, value: first } = addressFrom(ip)

@@ -45,8 +45,6 @@ export type FieldRule<From = string, To = string> = {
   readonly isNeverFilled?: true
   /** Another value may mean another thing. The first such field that both sides have decides. */
   readonly identifies?: true
-  /** A change needs `IMPORT_EDIT_VERSION`, while the other fields of its step do not. */
-  readonly isLater?: true
 } & ({ readonly to: To } | { readonly fixed: Clause })
 
 /** `key`: the row was matched by it, so another value means another thing. */
@@ -72,7 +70,6 @@ const expires_at = {
   label: 'expires',
   form: 'time',
   isNeverFilled: true,
-  isLater: true,
 } as const
 const place = { vrf: 'key', network: derived, address: 'key', last_address: 'key' } as const
 const device = {
@@ -139,10 +136,10 @@ const claim: FieldTable<
     expires_at,
     tags,
     custom_fields,
-    unpublished: { ...edit('unpublished'), empty: false, isNeverFilled: true, isLater: true },
+    unpublished: { ...edit('unpublished'), empty: false, isNeverFilled: true },
     ttl_capped: { ...edit('ttlCapped'), empty: false, isNeverFilled: true },
     nat_inside: edit('natText'),
-    host_details: { ...edit('hostDetails'), form: 'fields', isLater: true },
+    host_details: { ...edit('hostDetails'), form: 'fields' },
     holders,
     outside: derived,
     dhcp: { fixed: SERVED },

@@ -1,6 +1,5 @@
 // Gives the verdict on a row whose thing exists already, or is in an earlier row.
 import type { Entry, EntryField, EntryKind } from '../../export/index.js'
-import { IMPORT_EDIT_VERSION, importStepVersion } from '../../ledger/index.js'
 import { type Clause, clause } from '../clauses/clause.js'
 import type { Compared } from '../rows.js'
 import { Comparison, valueIn } from './comparison.js'
@@ -8,7 +7,7 @@ import type { FieldRule, FieldTable } from './entry-fields.js'
 import type { SourcePlan } from './sources/source-plan.js'
 import type { SourceEntry } from './sources/types.js'
 import type { MergeMode, PlanningState, Step } from './types.js'
-import { changeVerdict, leftOut, NEEDS_UPGRADE, unchangedVerdict, type Verdict } from './verdict.js'
+import { changeVerdict, leftOut, unchangedVerdict, type Verdict } from './verdict.js'
 
 type Values = Omit<Entry, 'entry'>
 /** Why fields cannot change in this row, although they usually can. */
@@ -43,7 +42,6 @@ export class Merger {
     item: NoInfer<Of>,
     { step: stepOf, obstacles = {}, lost = [] }: MergeTerms<NoInfer<Set>> = {},
   ): Verdict {
-    const { hasEditVersion } = this.state
     const isBadName = item.own?.written.hostname !== undefined
     const obstacleOf = (field: EntryField, rule: FieldRule): Clause | null => {
       if (obstacles[field]) return obstacles[field]
@@ -52,15 +50,13 @@ export class Merger {
       // In other files, the time may be that of a lease, or of a warranty.
       if (field === 'expires_at' && !item.own && stored.expires_at === undefined)
         return clause('row-never-expires')
-      return rule.isLater && !hasEditVersion ? NEEDS_UPGRADE : null
+      return null
     }
     const compared = (mode: MergeMode) => compare(table, stored, item, mode, obstacleOf)
     const { set, changes, kept, isOther } = compared(stepOf ? this.mode : 'keep')
     if (!stepOf || changes.length === 0) return unapplied([...kept, ...lost])
     const step = stepOf(set as Set)
-    const obstacle =
-      (isOther && this.mode === 'fill' && clause('row-other-thing')) ||
-      (!hasEditVersion && importStepVersion(step.command) >= IMPORT_EDIT_VERSION && NEEDS_UPGRADE)
+    const obstacle = isOther && this.mode === 'fill' && clause('row-other-thing')
     return obstacle
       ? unapplied([...compared('keep').kept.filter(one => one !== obstacle), ...lost, obstacle])
       : changeVerdict(step, changes, [...kept, ...lost])

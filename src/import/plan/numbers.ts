@@ -175,7 +175,7 @@ export class NumberPlan {
 
   /** The VLAN that the row names, if it is there or this import creates it. Call it after all numbers are planned. */
   linkOf({ vlanId: number, vlan: wanted }: NetworkItem): VlanLink {
-    if (number === null || wanted === undefined || !this.#state.hasModelVersion) return {}
+    if (number === null || wanted === undefined) return {}
     const named = this.#nameHere(wanted.pool, number)
     const view = this.#poolOf({ kind: 'vlan', pool: named, value: String(number) }, number)
     const pool = named ?? view?.pool ?? defaultPools.vlan?.name ?? ''

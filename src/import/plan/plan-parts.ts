@@ -252,19 +252,13 @@ export class PlanParts {
 
   #packRows(at: number, rows: readonly ShownRow[]): void {
     this.counts[at] = results.map(result => rows.filter(row => row.result === result).length)
-    let packed = packRows(rows, this.clusterVersion)
+    let packed = packRows(rows)
     // If the part is too large, drop the original cells: the preview works without them.
     if (packed.length > PART_CHARACTERS_MAX)
-      packed = packRows(
-        rows.map(row => ({ ...row, cells: null })),
-        this.clusterVersion,
-      )
+      packed = packRows(rows.map(row => ({ ...row, cells: null })))
     // It also works in English alone.
     if (packed.length > PART_CHARACTERS_MAX)
-      packed = packRows(
-        rows.map(row => ({ ...row, cells: null, clauses: [] })),
-        this.clusterVersion,
-      )
+      packed = packRows(rows.map(row => ({ ...row, cells: null, clauses: [] })))
     if (packed.length > PART_CHARACTERS_MAX) throw tooLarge('has too much text')
     this.#rows[at] = packed
   }

@@ -45,7 +45,7 @@ import type { SourceTerms } from './sources/types.js'
 import { spaceToReserve, type VpcPlacement } from './sources/vpc-placement.js'
 import { networkStep } from './steps.js'
 import type { PlannedRow, PlanningState, PlanOptions } from './types.js'
-import { addVerdict, leftOut, NEEDS_UPGRADE, plannedRow, refused, type Verdict } from './verdict.js'
+import { addVerdict, leftOut, plannedRow, refused, type Verdict } from './verdict.js'
 
 function* inTurn(...lists: Iterable<PlannedRow>[]): Generator<PlannedRow> {
   for (const list of lists) yield* list
@@ -141,8 +141,6 @@ export class Planner {
   #planItem(at: number, parsedRow: ItemRow, item: Item): Iterable<PlannedRow> {
     if (item.type === 'tag') return [plannedRow(parsedRow, this.#catalogue.tag(item))]
     if (item.type === 'field') return [plannedRow(parsedRow, this.#catalogue.field(item))]
-    if ('isHold' in item && !this.state.hasEditVersion)
-      return [...this.#impliedRows(at, parsedRow), plannedRow(parsedRow, leftOut(NEEDS_UPGRADE))]
     if (item.type === 'vrf') return [plannedRow(parsedRow, this.vrfs.plan(item))]
     if (item.type === 'pool') return [plannedRow(parsedRow, this.#numbers.pool(item))]
     if (item.type === 'number') return this.#numbers.number(parsedRow, item)

@@ -7,7 +7,7 @@ import { type Verdict, withNote } from './verdict.js'
 
 /** The verdict with its warning. @param old the fields of what the step changes */
 export function withRequiredFields(
-  { customFields: definitions, hasModelVersion }: PlanningState,
+  { customFields: definitions }: PlanningState,
   verdict: Verdict,
   old: CustomFields = {},
 ): Verdict {
@@ -16,7 +16,7 @@ export function withRequiredFields(
   const { entity, set = {} } = written
   const remaining = Object.entries({ ...old, ...set }).filter(([, value]) => value !== null)
   const values = Object.fromEntries(remaining) as CustomFields
-  const role = hasModelVersion ? fieldRoleOf(entity, values) : entity
+  const role = fieldRoleOf(entity, values)
   const missing = missingRequiredFields(definitions, role, values)
   if (missing.length === 0) return verdict
   const lack = `the required ${missing.length === 1 ? 'field' : 'fields'} ${missing.join(', ')}`

@@ -67,16 +67,11 @@ export function claimStep(vrf: string, item: AddressItem | RangeItem, where: Whe
   }
 }
 
-/** @param hasCloudFlag whether the cluster can store that a cloud keeps the address for itself */
-export function reserveStep(
-  vrf: string,
-  item: ReservationItem | ReservedCidrItem,
-  hasCloudFlag = false,
-): Step {
+export function reserveStep(vrf: string, item: ReservationItem | ReservedCidrItem): Step {
   const { description: reason, expiresMs = null, holder = null, details = null } = item
   const place = item.type === 'reservation' ? { ip: item.ip } : { cidr: item.cidr }
   const command: ImportCommand = { type: 'reservation.add', vrf, uid: randomUUID(), ...place }
-  const isCloud = (hasCloudFlag && 'keptByCloud' in item) || null
+  const isCloud = 'keptByCloud' in item || null
   return {
     phase: 'address',
     command: assignNonNull(command, { reason, expiresMs, holder, details, isCloud }),

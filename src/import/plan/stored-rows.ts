@@ -1,6 +1,5 @@
 // The stored form of a part of a preview's rows: JSON, deflated, in base64. What has once been stored is read for ever.
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import { SHORT_IMPORT_VERSION } from '../../ledger/index.js'
 import { english, NO_REASON, type Sentence } from '../clauses/clause.js'
 import { type Spans, sentenceFrom, spansOf } from '../clauses/spans.js'
 import type { PlannedRow } from './types.js'
@@ -9,7 +8,7 @@ import type { PlannedRow } from './types.js'
 export type Reason = { readonly reason: string | null; readonly clauses: Sentence }
 /** A row as the preview shows it. */
 export type ShownRow = Omit<PlannedRow, 'step' | 'reason'> & Reason
-/** Releases up to 1.2 neither write nor read `spans`. */
+/** A row in a part that was stored as a list. Releases up to 1.2 wrote no `spans`. */
 type StoredRow = Omit<ShownRow, 'clauses'> & { readonly spans?: Spans }
 
 /** What most rows say. A part leaves out a field in which all of its rows say this. */
@@ -36,11 +35,8 @@ export function reasonOf(clauses: Sentence): Reason {
   return clauses.length === 0 ? noReason : { reason: english(clauses), clauses }
 }
 
-/** @param version the cluster's command version */
-export function packRows(rows: readonly ShownRow[], version: number): string {
-  const json = JSON.stringify(
-    version >= SHORT_IMPORT_VERSION ? columnsOf(rows) : rows.map(storedRowOf),
-  )
+export function packRows(rows: readonly ShownRow[]): string {
+  const json = JSON.stringify(columnsOf(rows))
   return deflateRawSync(json, { level: 1 }).toString('base64')
 }
 
@@ -48,11 +44,6 @@ export function unpackRows(packed: string): ShownRow[] {
   const json = inflateRawSync(Buffer.from(packed, 'base64')).toString()
   const stored: Columns | StoredRow[] = JSON.parse(json)
   return Array.isArray(stored) ? stored.map(shownRowOf) : rowsOf(stored)
-}
-
-function storedRowOf({ clauses, ...row }: ShownRow): StoredRow {
-  const spans = spansOf(clauses)
-  return spans === null ? row : { ...row, spans }
 }
 
 function shownRowOf({ spans, ...row }: StoredRow): ShownRow {

@@ -107,26 +107,6 @@ export type NumberPoolView = {
 
 /** The current state, queried repeatedly during planning. */
 export interface PlanningState {
-  /** False while a cluster that is being upgraded runs below `MODEL_VERSION`. */
-  readonly hasModelVersion: boolean
-  /** Whether every node can apply steps that create tags. */
-  readonly hasAccessVersion: boolean
-  readonly hasZoneVersion: boolean
-  readonly hasDhcpVersion: boolean
-  readonly hasEditVersion: boolean
-  readonly hasHostVersion: boolean
-  readonly hasRecordVersion: boolean
-  /** Whether the name of a TXT record may contain literal asterisks. */
-  readonly hasTxtAsterisks: boolean
-  readonly zonesMax: number
-  /** Whether a host can remember which file gave it its name. */
-  readonly hasNameSources: boolean
-  /** Whether a hold can be put around networks, so that it does not stand in the way of their undo. */
-  readonly hasGiveBack: boolean
-  /** Whether option 15 may be any text. */
-  readonly hasDomainTexts: boolean
-  /** Whether a reservation can be flagged as one that a cloud keeps for itself. */
-  readonly hasCloudFlag: boolean
   /** Whether the caller may change only what a grant allows. */
   readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]

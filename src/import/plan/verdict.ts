@@ -13,8 +13,6 @@ export type Verdict = {
   readonly changes?: readonly FieldChange[]
 }
 
-export const NEEDS_UPGRADE = clause('row-needs-upgrade')
-
 export const addVerdict = (step: Step, ...reason: Sentence): Verdict => ({
   result: 'add',
   reason,

@@ -1,7 +1,6 @@
 // Gives the service what the DHCP servers of this node and of its peers know.
 import { type DhcpServer, explainOffer } from '../../dhcp/index.js'
 import { PeerQuestions } from '../../gateway/index.js'
-import { PROMISE_VERSION } from '../../ledger/index.js'
 import { type RaftDriver, systemClock } from '../../raft/index.js'
 import type { DecisionQuestion, DhcpDecision, DhcpDesk } from '../../service/index.js'
 import type { NodeResources } from '../node-resources.js'
@@ -23,16 +22,13 @@ export function createDhcpDesk(
     },
   )
   const isLinked = (nodeId: number) => joining.connected().some(node => node.nodeId === nodeId)
-  // An older node would warn of each frame.
-  const canAnswer = (nodeId: number) =>
-    (joining.peerVersions().get(nodeId)?.commandVersion ?? 0) >= PROMISE_VERSION
   return {
     wires: () => dhcp?.wires() ?? null,
     isLinked,
     unprobedOffers: networkId => dhcp?.unprobedOffers(networkId) ?? 0,
     explain: (client, state) => explainOffer(client, state, dhcp?.memory ?? null),
     async ask(nodeIds, question, timeoutMs) {
-      const peerIds = nodeIds.filter(id => id !== config.nodeId && isLinked(id) && canAnswer(id))
+      const peerIds = nodeIds.filter(id => id !== config.nodeId && isLinked(id))
       const answers = await questions.ask(peerIds, question, timeoutMs)
       return answers.set(config.nodeId, decisionsOf(dhcp, question))
     },

@@ -4,13 +4,11 @@ import type { DhcpServer } from '../../dhcp/index.js'
 import {
   allowList,
   type MemberDhcp,
-  PROMISE_VERSION,
   parseIpv4,
   RELAYS_MAX,
-  relaysMaxAt,
   SELECTIONS_MAX,
 } from '../../ledger/index.js'
-import { type Log, SETTINGS_VERSION } from '../../lib/index.js'
+import type { Log } from '../../lib/index.js'
 import { answeringIdAt, GatewayError, NOBODY, type Service } from '../../service/index.js'
 
 const CHECK_EVERY_MS = 1000
@@ -37,7 +35,7 @@ export function startDhcpReport(service: Service, server: DhcpServer | null, log
   const recorded = (): MemberDhcp | null => {
     const cluster = service.nodeView.reads.cluster()
     const member = cluster?.members.find(member => member.nodeId === nodeId)
-    if (member === undefined || (cluster?.commandVersion ?? 1) < PROMISE_VERSION) return null
+    if (member === undefined) return null
     return member.dhcp ?? OFF
   }
   const report = async (): Promise<void> => {
@@ -84,7 +82,7 @@ function reportOf(service: Service, server: DhcpServer | null, old: MemberDhcp):
     ...(selections.length > 0 && { selections }),
     addresses,
     wires: now.wires.slice(0, ENTRIES_MAX),
-    relays: now.relays.slice(0, relaysMaxAt(commandVersionOf(service))),
+    relays: now.relays.slice(0, RELAYS_MAX),
     canProbe: now.canProbe,
     allAnswer: now.allAnswer.toSorted((a, b) => a - b).slice(0, ENTRIES_MAX),
   }
@@ -93,7 +91,7 @@ function reportOf(service: Service, server: DhcpServer | null, old: MemberDhcp):
 /** One for each scope. Those from before a restart stay, while their relays are trusted. */
 function selectionsOf(service: Service, old: MemberDhcp, now: MemberDhcp): string[] {
   const all = [...(old.selections ?? []), ...(now.selections ?? [])]
-  if (all.length === 0 || commandVersionOf(service) < SETTINGS_VERSION) return []
+  if (all.length === 0) return []
   const isRelay = allowList(now.relays)
   const byScope = new Map<number, string>()
   for (const pair of all) {
@@ -102,8 +100,4 @@ function selectionsOf(service: Service, old: MemberDhcp, now: MemberDhcp): strin
     if (id !== null && !byScope.has(id) && isRelay(relay)) byScope.set(id, pair)
   }
   return [...byScope.values()].slice(0, SELECTIONS_MAX)
-}
-
-function commandVersionOf(service: Service): number {
-  return service.nodeView.reads.cluster()?.commandVersion ?? 1
 }

@@ -12,11 +12,7 @@ import { addCounter, addGauge, type createRegistry } from '../../observe/index.j
 import { type DataDirectory, type Log, type RaftDriver, systemClock } from '../../raft/index.js'
 import { SCHEMA_VERSION, type Store } from '../../store/index.js'
 import { handOverLeadership } from '../cluster/hand-over.js'
-import type { ProgramVersion } from '../cluster/versions.js'
 import type { SelfCheck } from './self-check.js'
-
-/** Programs that support this command version can hash a slice, even while an upgrade hold keeps it out of use. */
-const SLICES_COMMAND_VERSION = 19
 
 export type DivergenceMonitorDependencies = {
   readonly raft: RaftDriver
@@ -26,7 +22,6 @@ export type DivergenceMonitorDependencies = {
     DataDirectory,
     'identity' | 'recordDiverged' | 'recordComparisonAsked' | 'recordComparisonProgress'
   >
-  readonly peerVersions: () => ReadonlyMap<number, ProgramVersion>
   readonly selfCheck: Pick<SelfCheck, 'findsDamage'>
   readonly registry: ReturnType<typeof createRegistry>
   readonly log: Log
@@ -89,10 +84,6 @@ export function startDivergenceMonitor(
     {
       raft,
       hashAt: (index, slice) => store.hashAt(index, slice),
-      needsFullHash: nodeId => {
-        const peer = dependencies.peerVersions().get(nodeId)
-        return peer !== undefined && (peer.commandVersion ?? 0) < SLICES_COMMAND_VERSION
-      },
       progress: directory.identity.comparisonProgress ?? null,
       recordProgress: progress => void directory.recordComparisonProgress(progress).catch(fail),
       findsDamage: selfCheck.findsDamage,

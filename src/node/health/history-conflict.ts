@@ -9,13 +9,10 @@ import {
 } from '../../raft/index.js'
 import type { Store } from '../../store/index.js'
 
-/** Nodes understand history reports, the peer messages that detect a rolled-back disk, from this command version on. */
-const HISTORY_REPORTS_VERSION = 7
-
 export type HistoryConflictHandler = {
   /** Passed to the Raft driver. */
   readonly history: {
-    /** Whether that peer's version understands history reports. */
+    /** Whether that peer understands history reports, as every release that may connect does. */
     readonly reports: (nodeId: number) => boolean
     readonly onConflict: (conflict: HistoryConflict) => void
   }
@@ -24,7 +21,6 @@ export type HistoryConflictHandler = {
 }
 
 export type HistoryConflictHandlerDependencies = {
-  readonly peerVersions: () => ReadonlyMap<number, { readonly commandVersion: number }>
   readonly store: Pick<Store, 'applied' | 'reads'>
   readonly directory: Pick<DataDirectory, 'identity' | 'recordDiverged'>
   /** Called only when a conflict occurs. */
@@ -36,12 +32,11 @@ export type HistoryConflictHandlerDependencies = {
 export function createHistoryConflictHandler(
   dependencies: HistoryConflictHandlerDependencies,
 ): HistoryConflictHandler {
-  const { peerVersions, store, directory, gateway, log, fail } = dependencies
+  const { store, directory, gateway, log, fail } = dependencies
   let reason: string | null = null
   return {
     history: {
-      reports: nodeId =>
-        (peerVersions().get(nodeId)?.commandVersion ?? 0) >= HISTORY_REPORTS_VERSION,
+      reports: () => true,
       onConflict: conflict => {
         const { index, membership } = store.applied
         const { nodeId } = directory.identity

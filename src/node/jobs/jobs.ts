@@ -22,12 +22,7 @@ import {
   webhookJobDefaults,
 } from '../../effects/index.js'
 import { alertEvent, watchEvent } from '../../http/index.js'
-import {
-  type ClusterTime,
-  mayActFor,
-  OUTAGE_VERSION,
-  UNCORRECTED_TIME,
-} from '../../ledger/index.js'
+import { type ClusterTime, mayActFor, UNCORRECTED_TIME } from '../../ledger/index.js'
 import { CLOCK_STEP_MS, systemClock } from '../../raft/index.js'
 import { watchForReset } from '../admin-reset.js'
 import { addWebhookGauge, mailMetrics, webhookMetrics } from '../metrics/node-metrics.js'
@@ -110,9 +105,7 @@ function startClockJob(opened: NodeResources, { gateway, driver }: RunningMember
       time: () => clusterTimeOf(opened),
       timeMs: () => driver.entryTimeMs(),
       effectsOff: () => effectsOff(opened),
-      keepsDhcpLeases: () =>
-        (store.reads.cluster()?.commandVersion ?? 1) >= OUTAGE_VERSION &&
-        store.reads.plan.scopes().length > 0,
+      keepsDhcpLeases: () => store.reads.plan.scopes().length > 0,
       expiredCountAt: timeMs => store.reads.expiredCountAt(timeMs),
       clock: systemClock,
       log,
@@ -160,8 +153,6 @@ function startLeaderJobs(
       mayForgetByAge: () => mayForgetByAge(clusterTimeOf(opened), driver.entryTimeMs()),
       // For deleting released or expired allocations whose history has been pruned.
       pastAllocations: {
-        // Command version 7 introduced the deletion of ended allocations.
-        canDelete: () => (store.reads.cluster()?.commandVersion ?? 1) >= 7,
         oldestRevision: () => store.reads.oldestRevision(),
         search: (range, limit) => store.reads.searchPast(range, limit),
         pause: () => setImmediate(),
@@ -195,7 +186,6 @@ function startRepairJob(
   return new RepairJob(repairJobDefaults, {
     gateway,
     isLeader: () => driver.roleStatus().role === 'leader',
-    commandVersion: () => store.reads.cluster()?.commandVersion ?? 1,
     // With one VRF nothing can be misplaced, and a quiet node need not start its worker thread.
     misplacedClaims: async function* (signal) {
       if (store.reads.hasHadOtherVrfs()) yield* store.scans.misplacedClaims(signal)

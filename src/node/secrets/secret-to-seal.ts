@@ -10,8 +10,6 @@ import {
   sealedSettings,
 } from './sealed-values.js'
 
-/** The first command version that supports `secret.seal`. */
-const SEALING_VERSION = 7
 /** Checking a zone decrypts its secret, so a call leaves any further zones to the next one. */
 const ZONES_PER_CALL = 500
 
@@ -38,8 +36,7 @@ export class SecretsToSeal {
    * @param isAgreed every member has the same main secret. Before that, leaders in turn would undo each other's work
    */
   next(reads: Reads, isAgreed = false): Command<'secret.seal'> | null {
-    const isSupported = (reads.cluster()?.commandVersion ?? 1) >= SEALING_VERSION
-    if (!this.#sealer.hasSecret || !isSupported) return null
+    if (!this.#sealer.hasSecret) return null
     const conditions = `${this.#sealer.generation} ${isAgreed}`
     if (conditions !== this.#conditions) {
       this.#doneWebhookId = 0

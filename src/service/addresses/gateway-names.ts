@@ -3,14 +3,12 @@ import {
   type Address,
   type Allocation,
   formatAddress,
-  MODEL_VERSION,
   type Network,
   type StepReference,
   type TransactionStep,
 } from '../../ledger/index.js'
 import type { Reads } from '../../store/index.js'
 import { ServiceRefused } from '../refusals.js'
-import { requireVersion } from '../require-version.js'
 
 export type GatewayNameRefusal = { readonly name: string } & (
   | { readonly code: 'no-gateway-to-name' }
@@ -70,8 +68,6 @@ function arrivingSteps(
     if (claim.hostname === null) return [renamed(claim, name)]
     throw new ServiceRefused({ code: 'gateway-named', name, ip, hostname: claim.hostname })
   }
-  // Earlier rules would refuse the address as taken, by the gateway itself.
-  requireVersion(reads, MODEL_VERSION)
   // A name that was taken away must not keep the next one out for the time of the hold.
   if (claim !== null && hasOnlyName(claim))
     return [{ type: 'allocation.restore', id: claim.id, ifRevision: null }, renamed(claim, name)]

@@ -1,27 +1,8 @@
 // Prepares the addition of a node, and corrects the addresses of one that was added but has never connected.
-import {
-  type AddMemberCommand,
-  type IdempotencyKey,
-  type Member,
-  NON_VOTER_VERSION,
-  type Outcome,
-} from '../../ledger/index.js'
+import type { AddMemberCommand, IdempotencyKey, Member, Outcome } from '../../ledger/index.js'
 import type { Access } from '../access.js'
 import { WHOLE_REVISION } from '../history/changes/position.js'
 import { Refused, resultOf } from '../refusals.js'
-
-/**
- * The `voting` field of a command that adds or invites a node. Older command versions lack the field, but all their
- * nodes vote, so `true` is omitted there and the request also works during an upgrade.
- */
-export function votingField(
-  { service }: Access,
-  voting: boolean | undefined,
-): Pick<AddMemberCommand, 'voting'> {
-  const commandVersion = service.nodeView.reads.cluster()?.commandVersion ?? 1
-  const isImplied = voting === true && commandVersion < NON_VOTER_VERSION
-  return voting === undefined || isImplied ? {} : { voting }
-}
 
 /** An invited node has stated its own address, so a request with its id must be meant for another machine. */
 export function isCorrectable({ dataUuid, invited, leaving }: Member): boolean {

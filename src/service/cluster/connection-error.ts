@@ -9,7 +9,7 @@ export type ConnectionError = {
   readonly message: string
 }
 
-/** Prefers the leader's report. Another node's serves if there is no leader, or if it runs 1.4.0, which reports none. */
+/** Prefers the leader's report. Another node's serves if there is no leader, or if it reports none. */
 export function connectionErrorOf(
   nodeId: number,
   reports: readonly MemberReport[],

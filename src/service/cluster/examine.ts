@@ -9,8 +9,6 @@ import { BACKLOG_MS, ownLinks, peerTimeoutMs } from './peer-timeout.js'
 
 /** Short, so that the status comes quickly even if the leader or a member hangs. The network's latency is added. */
 const RESPONSE_TIMEOUT_MS = 500
-/** The first command version (a node's protocol level) that supports this query. */
-const MACHINE_QUERY_VERSION = 7
 /** Nobody waits for a member that has been silent for longer. Followers ping each other only every 5 s. */
 const ASKED_WITHIN_MS = 11_000
 
@@ -77,9 +75,6 @@ export async function examineMembers(
   const { cluster } = service
   const silentMs = (nodeId: number) =>
     nodeId === cluster.nodeId ? 0 : (cluster.msSinceHeardFrom(nodeId) ?? Number.POSITIVE_INFINITY)
-  const canBeAsked = (nodeId: number) =>
-    nodeId === cluster.nodeId ||
-    (cluster.softwareVersionOf(nodeId)?.commandVersion ?? 0) >= MACHINE_QUERY_VERSION
   // A question and its answer travel on different connections, so a node that is heard may still be unable to answer.
   const cutOffIds = ownLinks(service)
     .filter(({ outgoing, incoming }) => outgoing === 'down' || incoming === 'down')
@@ -90,9 +85,7 @@ export async function examineMembers(
     .filter(({ nodeId, outgoing }) => nonVoterIds.includes(nodeId) && outgoing !== 'up')
     .map(({ nodeId }) => nodeId)
   const skippedIds = [...cutOffIds, ...doubtfulIds]
-  const askedIds = nodeIds.filter(
-    id => canBeAsked(id) && !skippedIds.includes(id) && silentMs(id) <= ASKED_WITHIN_MS,
-  )
+  const askedIds = nodeIds.filter(id => !skippedIds.includes(id) && silentMs(id) <= ASKED_WITHIN_MS)
   const factsById = await service.memberFacts(askedIds, timeoutMs)
   // Offsets are relative to the median, so that a single wrong clock stands out. Non-voters do not set the
   // cluster's time, so they do not move the median either.
@@ -104,7 +97,7 @@ export async function examineMembers(
   return nodeIds.map(nodeId => {
     const facts = factsById.get(nodeId)
     // One that was heard meanwhile lives, though it was too busy to answer in time.
-    const isHeard = silentMs(nodeId) <= (canBeAsked(nodeId) ? timeoutMs : ASKED_WITHIN_MS)
+    const isHeard = silentMs(nodeId) <= timeoutMs
     return {
       nodeId,
       answers: facts !== undefined || (isHeard && !cutOffIds.includes(nodeId)),

@@ -6,7 +6,6 @@ import type { Access } from '../access.js'
 import type { Admission } from '../ports.js'
 import { ServiceRefused } from '../refusals.js'
 import type { Service } from '../service.js'
-import { votingField } from './addition.js'
 
 /** Enough to outlive failures, in a token that can still be pasted. */
 const ADDRESSES_MAX = 5
@@ -40,7 +39,7 @@ export async function prepareInvitations(
       type: 'invitation.create',
       hashes: secrets.map(sha256),
       replaces,
-      ...votingField(access, voting),
+      ...(voting !== undefined && { voting }),
     },
     tokens: secrets.map(secret => encodeJoinToken({ ...cluster, secret })),
   }

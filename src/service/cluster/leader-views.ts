@@ -39,7 +39,6 @@ export async function leaderViewAfterProbe(
   const known = await leaderViewAfterContact(access, isEnough)
   const needsNoProbe = isEnough({ ...known, probeIndex: Number.POSITIVE_INFINITY })
   if (needsNoProbe || !isEnough(known)) return known
-  // A leader of an older release appends nothing. Its last entry is then the best evidence that there is.
   let probed = await service.leaderView(timeoutMs, { probesDisks: true })
   for (;;) {
     await pause(clock)

@@ -9,7 +9,6 @@ import { mayHaveFailed, type NodeDecision, PACKET_SPREAD_MS, packetsOf } from '.
 /** Stands for the MAC of a packet that has none that can be read. */
 export const NO_MAC = '00:00:00:00:00:00'
 
-/** A node of 1.2 sends none of the optional fields. */
 export type DhcpDecision = {
   /** Cluster time. */
   readonly timeMs: number
@@ -36,11 +35,11 @@ export type DhcpDecision = {
   /** The names of the rules that matched, and of the one that decided its ranges or denied it. */
   readonly rules?: readonly string[]
   readonly rule?: string
-  /** The interface that it supposes: a node with several cannot tell by which a broadcast came. Not sent by a node of 1.3. */
+  /** The interface that it supposes: a node with several cannot tell by which a broadcast came. */
   readonly wire?: string
 }
 
-/** What a node is asked. null means any. A node of 1.2 ignores the optional fields. */
+/** What a node is asked. null means any. */
 export type DecisionQuestion = {
   readonly mac: string | null
   readonly networkIds: readonly number[] | null
@@ -143,9 +142,7 @@ class Survey {
     this.#horizonMs = -Infinity
     const macs = await this.#clients(depth)
     if (macs?.length === 0) return []
-    // A node of 1.2 knows only `mac`.
-    const mac = macs?.length === 1 ? (macs[0] as string) : null
-    const decisions = await this.#ask({ mac, ...(macs && { macs }), limit: depth })
+    const decisions = await this.#ask({ mac: null, ...(macs && { macs }), limit: depth })
     // Beyond the horizon, the decision of the node that answered may be missing.
     const marginMs = query.onlyFailures ? PACKET_SPREAD_MS : 0
     const sinceMs = depth < DEPTH.max ? this.#horizonMs + marginMs : -Infinity
@@ -181,10 +178,8 @@ class Survey {
     const { reads } = await access.read(LOCAL_READ)
     const isShown = ({ networkId }: DhcpDecision) =>
       access.visibility === null || (networkId !== null && reads.network(networkId) !== null)
-    // Again, as a node of 1.2 ignores the filters that it does not know.
-    const isAskedFor = matcherOf(question)
     return [...(answers ?? [])].flatMap(([nodeId, own]) =>
-      own.filter(one => isAskedFor(one) && isShown(one)).map(one => ({ ...one, nodeId })),
+      own.filter(isShown).map(one => ({ ...one, nodeId })),
     )
   }
 }

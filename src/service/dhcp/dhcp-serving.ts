@@ -8,7 +8,6 @@ import {
   lastAddress,
   type MemberDhcp,
   type Network,
-  PROMISE_VERSION,
   parseIpv4,
   unsureUntilMs,
   wirePlaceOf,
@@ -31,7 +30,6 @@ export const notServedCodes = [
   'interfaces-down',
   'no-wire-or-relay',
   'nodes-unreachable',
-  'upgrading',
   'no-majority',
   'switched-off',
 ] as const
@@ -87,11 +85,6 @@ export function servingOf(access: Asker, network: Network): Serving {
       const nodeIds = placed.map(({ nodeId }) => nodeId).join(' and node ')
       return because('nodes-unreachable', `Node ${nodeIds} would serve it, but cannot be reached.`)
     }
-    if ((cluster?.commandVersion ?? 1) < PROMISE_VERSION)
-      return because(
-        'upgrading',
-        'This node does not serve it. The others say what they serve once all are upgraded.',
-      )
     if (reports.length === 0)
       return because(
         'no-server',

@@ -3,7 +3,6 @@
 import type { NatInside } from '../../export/index.js'
 import type { Holder, NumberPoolView, PlanningState } from '../../import/index.js'
 import {
-  ACCESS_VERSION,
   type Address,
   type AddressRange,
   type Allocation,
@@ -11,19 +10,11 @@ import {
   type Cidr,
   type CustomField,
   type Details,
-  DHCP_VERSION,
   type DnsRecord,
-  DOMAIN_TEXT_VERSION,
   formatNumber,
-  GIVE_BACK_VERSION,
-  HOST_VERSION,
-  IMPORT_EDIT_VERSION,
   isTtlCapped,
   isUnheld,
   type KeptInRange,
-  MENTION_ORIGIN_VERSION,
-  MODEL_VERSION,
-  NAME_SOURCE_VERSION,
   type NameRows,
   type Network,
   type NumberClaim,
@@ -33,22 +24,16 @@ import {
   type Publisher,
   parseCidr,
   type Range,
-  RECORD_VERSION,
   type Reservation,
   type Rights,
   rdOf,
-  SOURCE_VERSION,
   shouldWarnOfTtlCap,
   splitKept,
   type Tag,
-  TTL_RIGHTS_VERSION,
-  TXT_ASTERISK_VERSION,
   ttlZoneIdFor,
   type Vlan,
   type Vrf,
-  ZONE_VERSION,
   type Zone,
-  zonesMaxOf,
 } from '../../ledger/index.js'
 import { entryKeyOf, isFailure } from '../../lib/index.js'
 import { type Occupant, rangeOfOccupant, type Surroundings } from '../../store/index.js'
@@ -62,19 +47,6 @@ import type { View } from '../view.js'
 export class ImportState implements PlanningState {
   readonly #poolsByKind = new Map<NumberKind, readonly NumberPoolView[]>()
 
-  readonly hasModelVersion: boolean
-  readonly hasAccessVersion: boolean
-  readonly hasZoneVersion: boolean
-  readonly hasDhcpVersion: boolean
-  readonly hasEditVersion: boolean
-  readonly hasHostVersion: boolean
-  readonly hasRecordVersion: boolean
-  readonly hasTxtAsterisks: boolean
-  readonly zonesMax: number
-  readonly hasNameSources: boolean
-  readonly hasDomainTexts: boolean
-  readonly hasGiveBack: boolean
-  readonly hasCloudFlag: boolean
   readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]
 
@@ -82,20 +54,6 @@ export class ImportState implements PlanningState {
     readonly view: View,
     readonly rights: Rights | null = null,
   ) {
-    const version = view.reads.cluster()?.commandVersion ?? 1
-    this.hasModelVersion = version >= MODEL_VERSION
-    this.hasAccessVersion = version >= ACCESS_VERSION
-    this.hasZoneVersion = version >= ZONE_VERSION
-    this.hasDhcpVersion = version >= DHCP_VERSION
-    this.hasEditVersion = version >= IMPORT_EDIT_VERSION
-    this.hasHostVersion = version >= HOST_VERSION
-    this.hasRecordVersion = version >= RECORD_VERSION
-    this.hasTxtAsterisks = version >= TXT_ASTERISK_VERSION
-    this.zonesMax = zonesMaxOf(version)
-    this.hasNameSources = version >= NAME_SOURCE_VERSION
-    this.hasGiveBack = version >= GIVE_BACK_VERSION
-    this.hasDomainTexts = version >= DOMAIN_TEXT_VERSION
-    this.hasCloudFlag = version >= SOURCE_VERSION
     this.needsGrants = rights !== null && !rights.permits('update')
     this.customFields = view.reads.catalogue().customFields()
   }
@@ -122,7 +80,6 @@ export class ImportState implements PlanningState {
 
   wouldCapTtl(host: Publisher, ttl: number): boolean {
     const { reads } = this.view
-    if ((reads.cluster()?.commandVersion ?? 1) < TTL_RIGHTS_VERSION) return false
     const ttlZoneId = ttlZoneIdFor(this.rights, host, reads.zones())
     if (ttlZoneId === undefined) return false
     const details = { customFields: { dns_ttl: ttl }, ttlZoneId }
@@ -214,8 +171,7 @@ export class ImportState implements PlanningState {
   keptInRange(vrf: string, from: Address, last: bigint): KeptInRange {
     const { reads } = this.view
     const network = this.holdingNetwork(vrf, from)
-    const version = reads.cluster()?.commandVersion ?? 1
-    if (network === null || version < MENTION_ORIGIN_VERSION) return { staying: [], ending: [] }
+    if (network === null) return { staying: [], ending: [] }
     const range = { first: from.value, last }
     return splitKept(networkRange(network), range, within => reads.keptIn(network.id, within))
   }

@@ -5,7 +5,7 @@ import type { Access } from '../access.js'
 import { Refused, ServiceRefused } from '../refusals.js'
 import { roomToRehearse } from './disk-space.js'
 import { movedCloudReservations } from './moved-reservations.js'
-import { PLAN_VERSION, rehearsalTermsOf } from './rehearse.js'
+import { rehearsalTermsOf } from './rehearse.js'
 
 /** @throws Refused as the undo would be, ServiceRefused no-room-for-import, or the signal's reason */
 export async function rehearseUndo(
@@ -19,7 +19,7 @@ export async function rehearseUndo(
     throw new Refused({ code: 'import-state', uid, state })
   await access.requireSafeForInventory({ type: 'import.undo', uid })
   const room = { bytesMax: await roomToRehearse(service, 0), growthBytes: importBytesOf(stored) }
-  const terms = { ...rehearsalTermsOf(access, PLAN_VERSION), undoOf: uid }
+  const terms = { ...rehearsalTermsOf(access), undoOf: uid }
   try {
     const rehearsal = await service.internal.store.rehearse(terms, room, signal)
     await rehearsal.close()

@@ -5,7 +5,7 @@ import {
   type RehearsedPlan,
   rehearsedPlan,
 } from '../../import/index.js'
-import { type RehearsalTerms, SOURCE_VERSION, type Surprise } from '../../ledger/index.js'
+import type { RehearsalTerms, Surprise } from '../../ledger/index.js'
 import { NoRoomError, type Rehearsal } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { MemberImports } from '../addresses/hosts/member-imports.js'
@@ -13,8 +13,6 @@ import { visitInSlices } from '../time-slicer.js'
 import { roomToRehearse } from './disk-space.js'
 import { ImportState } from './import-state.js'
 
-/** The command version of a plan whose steps need no later one. All nodes must apply it identically. */
-export const PLAN_VERSION = 8
 /** About what a step adds to the copy, with its indexes. */
 const BYTES_PER_STEP = 1000
 
@@ -91,15 +89,16 @@ class Stage {
       growthBytes: parts.stepCount * BYTES_PER_STEP + parts.bytes,
     }
     const { access, source } = this
-    const terms =
-      source === undefined
-        ? rehearsalTermsOf(access, Math.max(PLAN_VERSION, parts.version))
-        : { ...rehearsalTermsOf(access, SOURCE_VERSION), source }
+    const terms = {
+      ...rehearsalTermsOf(access, parts.version),
+      ...(source !== undefined && { source }),
+    }
     return service.internal.store.rehearse(terms, room, this.#gone.signal)
   }
 }
 
-export function rehearsalTermsOf(access: Access, version: number): RehearsalTerms {
+/** @param version the lowest command version that the steps need */
+export function rehearsalTermsOf(access: Access, version = 1): RehearsalTerms {
   return {
     actor: access.actor,
     userId: access.caller?.user.id ?? null,

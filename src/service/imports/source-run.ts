@@ -10,16 +10,10 @@ import {
   type SourceTerms,
   unpackRows,
 } from '../../import/index.js'
-import {
-  type IdempotencyKey,
-  SOURCE_VERSION,
-  type Source,
-  type SourceRun,
-} from '../../ledger/index.js'
+import type { IdempotencyKey, Source, SourceRun } from '../../ledger/index.js'
 import type { Access } from '../access.js'
 import { allPages } from '../all-pages.js'
 import { Refused } from '../refusals.js'
-import { requireVersion } from '../require-version.js'
 import { visitInSlices } from '../time-slicer.js'
 import {
   type ImportMetadata,
@@ -46,10 +40,9 @@ export type UnchangedRun = {
 }
 type ListingUpload = Upload & { readonly file: { readonly listing: Listing } }
 
-/** Call `read` first. @returns null before its first run @throws GatewayError, Refused */
+/** Call `read` first. @returns null before its first run @throws Refused */
 export function sourceToRun(access: Access, name: string): Source | null {
   const { reads } = access.service.internal.store
-  requireVersion(reads, SOURCE_VERSION)
   const source = reads.sources.byName(name)
   if (source === null) return null
   const isAdmin = access.rights?.permits('admin') ?? true
@@ -93,7 +86,7 @@ export async function planSourceRun(
   const record = { type: 'source.record-run', run } as const
   const replayedFrom = request.isPreview
     ? null
-    : await submitWithRetry(uploader, record, keys.record, SOURCE_VERSION)
+    : await submitWithRetry(uploader, record, keys.record)
   return { about, parts, replayedFrom }
 }
 

@@ -25,7 +25,6 @@ import {
   type Command,
   type IdempotencyKey,
   type Import,
-  SOURCE_VERSION,
   type SourceRun,
   type Surprise,
 } from '../../ledger/index.js'
@@ -34,7 +33,7 @@ import { Refused, replayedFrom, ServiceRefused } from '../refusals.js'
 import { visitInSlices } from '../time-slicer.js'
 import { requireDiskRoom } from './disk-space.js'
 import { formerSiteNotes } from './former-site-notes.js'
-import { PLAN_VERSION, planAndRehearse } from './rehearse.js'
+import { planAndRehearse } from './rehearse.js'
 import { appendList, type StoredList } from './stored-list.js'
 import { appendDhcp, plannedLossCount, type StoredDhcp } from './stored-losses.js'
 
@@ -158,7 +157,7 @@ export async function storePlan(
   const create = createCommand(
     upload === null ? plan : { ...plan, about: { ...plan.about, upload } },
   )
-  const version = plan.source ? SOURCE_VERSION : Math.max(PLAN_VERSION, plan.parts.version)
+  const { version } = plan.parts
   const { access } = uploader
   // A repeated upload that is stored already needs no room.
   if (key === null || access.storedOutcome(key) === null)
@@ -262,7 +261,7 @@ export async function submitWithRetry(
   { access, isClosing }: Uploader,
   command: Command,
   idempotency: IdempotencyKey | null = null,
-  version = PLAN_VERSION,
+  version = 1,
 ): Promise<number | null> {
   for (let retriesLeft = RETRIES_MAX; ; retriesLeft--) {
     try {

@@ -1,5 +1,5 @@
 // Recognizes the rename of a site in history, and plans its undo.
-import { type Change, SIZE_LIMIT_VERSION } from '../../ledger/index.js'
+import type { Change } from '../../ledger/index.js'
 import { tagValue } from '../../lib/index.js'
 import type { Access } from '../access.js'
 import { readChangesToUndo } from '../history/undo/large-revisions.js'
@@ -40,8 +40,7 @@ export async function planSiteRenameUndo(access: Access, event: Change): Promise
     (definition !== null && byObject.has(carrierKey('tag', definition.id))) ||
     command.relabels.some(({ kind, ids }) => ids.some(id => byObject.has(carrierKey(kind, id))))
   if (!isSameSite) throw new ServiceRefused({ code: 'changed-since', revision })
-  const hasSizeLimit = (reads.cluster()?.commandVersion ?? 1) >= SIZE_LIMIT_VERSION
-  return hasSizeLimit ? { ...planned, command: { ...command, undoes: revision } } : planned
+  return { ...planned, command: { ...command, undoes: revision } }
 }
 
 export function formerLabelOf({ before }: Change): string | null {

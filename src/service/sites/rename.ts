@@ -10,7 +10,6 @@ import {
   numberKinds,
   SITE_NOT_MANAGED,
   SITE_RENAME_OBJECTS_MAX,
-  SITE_RENAME_VERSION,
   type Tag,
   type WantedLabel,
 } from '../../ledger/index.js'
@@ -18,7 +17,6 @@ import { tagValue, valueAt } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { Refused, ServiceRefused } from '../refusals.js'
-import { requireVersion } from '../require-version.js'
 import { upToLimit, visitInSlices } from '../time-slicer.js'
 import { type Candidate, candidatesFor } from './labelled-objects.js'
 
@@ -53,7 +51,6 @@ export async function planSiteRename(
   former?: FormerLabels,
 ): Promise<PlannedRename> {
   const { reads } = access.service.internal.store
-  requireVersion(reads, SITE_RENAME_VERSION)
   const values = await readSiteValues(access, reads)
   const spellings = values.filter(site.matches)
   const definition = definitionAmong(reads, spellings)

@@ -183,7 +183,7 @@ export class ClockWorld {
         storedRows: () => store.reads.retentionStats(),
         // The pruning of ended allocations, which is turned off here.
         pastAllocations: {
-          ...{ canDelete: () => false, oldestRevision: () => 0, pause: () => Promise.resolve() },
+          ...{ oldestRevision: () => 0, pause: () => Promise.resolve() },
           search: (range, limit) => store.reads.searchPast(range, limit),
         },
         // `waitingMs` is how long the whole cluster was down; leases get that much extra time.

@@ -21,8 +21,6 @@ export class ComparingCluster {
   /** The nodes whose own check has found damage. */
   readonly knownDamaged = new Set<number>()
   readonly progress = new Map<number, SliceProgress>()
-  /** The nodes that the leader knows to run release 1.4.0. */
-  readonly olderIds = new Set<number>()
   /** Runs with each hash, and may delay it or make it fail. */
   onHash: (nodeId: number, slice?: StateSlice) => Promise<void> | undefined = () => undefined
   mismatches = 0
@@ -55,7 +53,6 @@ export class ComparingCluster {
       },
       {
         raft: driver,
-        needsFullHash: id => this.olderIds.has(id),
         progress: this.progress.get(nodeId) ?? null,
         recordProgress: progress => this.progress.set(nodeId, progress),
         hashAt: async (index, slice) => {

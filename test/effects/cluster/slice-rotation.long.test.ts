@@ -109,25 +109,3 @@ t.test('an answer that arrives during the next round is not a difference', async
   t.equal(fixture.mismatches, 0)
   t.ok(failuresOf(follower) >= 3)
 })
-
-t.test('a node that ignores the slice, as 1.4.0 does, is compared by the full hash', async t => {
-  const { fixture, follower, run } = await begin()
-  const ignoreSlices = (): void => {
-    const { gateway } = follower
-    const { onFrame } = gateway
-    gateway.onFrame = (from, bytes) => {
-      const [type, index] = packr.unpack(bytes)
-      onFrame(from, type === 10 ? packr.pack([type, index, null]) : bytes)
-    }
-  }
-  ignoreSlices()
-  await run(3)
-  t.equal(fixture.mismatches, 0, 'no false difference while the leader does not know its release')
-  fixture.olderIds.add(follower.nodeId)
-  await run(3)
-  t.equal(fixture.mismatches, 0)
-  await fixture.corrupt(follower, DAMAGE)
-  ignoreSlices()
-  await run(3)
-  t.same([...fixture.diverged.keys()], [follower.nodeId])
-})

@@ -1,7 +1,6 @@
 // Protection against DNS rebinding: where no token is needed, the server rejects an unknown Host header.
 import { request } from 'node:http'
-import { COMMAND_VERSION } from '../../../src/ledger/index.js'
-import { openGateway, type StoreGateway } from '../../support/store-gateway.js'
+import { openGateway } from '../../support/store-gateway.js'
 import { t } from '../../support/tap.js'
 import { Harness } from '../harness.js'
 import { startOffice } from '../subnet/office.js'
@@ -63,49 +62,9 @@ t.test('where a token is required, the host name is not checked', async t => {
   t.equal((await getWithHost(harness, 'evil.example.net')).status, 401)
 })
 
-const NAME = 'ipam.example.com'
-const origin = { actor: 'system', clientAddress: null, userAgent: null }
-
-/** What may happen to a cluster after its founding. */
-const events = {
-  upgrade: (gateway: StoreGateway) =>
-    gateway.apply(
-      { type: 'genesis', clusterId: 100, clusterUuid: 'c-1', members: [] },
-      { origin, idempotency: null, timeoutMs: 0, version: COMMAND_VERSION },
-    ),
-  editVrf: (gateway: StoreGateway) =>
-    gateway.apply({ type: 'vrf.update', id: 1, ifRevision: null, set: { description: 'ours' } }),
-  prune: (gateway: StoreGateway) => gateway.pruneAll(),
-}
-
-t.test('only a cluster from before the check accepts any name, whatever came later', async t => {
-  for (const [foundedWith, status] of [
-    [1, 200],
-    [8, 403],
-    [COMMAND_VERSION, 403],
-  ] as const)
-    for (const order of [
-      ['upgrade', 'prune', 'editVrf'],
-      ['editVrf', 'prune', 'upgrade'],
-    ] as const) {
-      const { harness } = await startOffice(t, {}, new Harness(await openGateway(t, foundedWith)))
-      const row = `founded with version ${foundedWith}, ${order.join(', ')}`
-      t.equal((await getWithHost(harness, NAME, '/metrics')).status, status, row)
-      for (const event of order) {
-        events[event](harness.gateway)
-        t.equal((await getWithHost(harness, NAME)).status, status, `${row}: after ${event}`)
-      }
-      const warnings = harness.logged.filter(({ message }) => message.includes('http.hosts'))
-      t.match(warnings, status === 200 ? [{ level: 'warn', fields: { host: NAME } }] : [], row)
-      t.equal(warnings.length, status === 200 ? 1 : 0, row)
-    }
-})
-
-t.test('an older cluster checks the name for web pages, and once http.hosts is set', async t => {
-  const older = async (options: object) =>
-    (await startOffice(t, options, new Harness(await openGateway(t, 1)))).harness
-  const fromPage = await getWithHost(await older({}), NAME, undefined, { origin: `http://${NAME}` })
-  t.match(fromPage, { status: 403, text: /unknown-host/ })
-  const listed = await older({ listsHostNames: true, allowedHostNames: ['other.example.com'] })
-  t.match(await getWithHost(listed, NAME), { status: 403, text: /unknown-host/ })
+t.test('a cluster that release 1.0.0 founded checks the host name too', async t => {
+  const gateway = await openGateway(t, 1)
+  gateway.raiseVersion()
+  const { harness } = await startOffice(t, {}, new Harness(gateway))
+  t.match(await getWithHost(harness, 'ipam.example.com'), { status: 403, text: /unknown-host/ })
 })

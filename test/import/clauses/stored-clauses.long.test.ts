@@ -1,7 +1,4 @@
-// The codes and fields of an import's reasons and notes, as they are stored and as the API shows them.
-import { inflateRawSync } from 'node:zlib'
 import type { Clause } from '../../../src/import/index.js'
-import { SHORT_IMPORT_VERSION } from '../../../src/ledger/index.js'
 import type { Harness } from '../../http/harness.js'
 import { t } from '../../support/tap.js'
 import { Importer } from '../importer.js'
@@ -34,42 +31,32 @@ async function upload(harness: Harness, file: string) {
   return shown(harness, reply.json.id)
 }
 
-t.test('rows and notes have their codes in both stored forms', async t => {
-  for (const version of [SHORT_IMPORT_VERSION - 1, SHORT_IMPORT_VERSION]) {
-    const { harness } = await Importer.start(t, version)
-    const { id, rows, noteParts } = await upload(harness, FILE)
-    t.same(
-      rows.map(row => row.reason),
-      REASONS,
-    )
-    t.same(
-      rows.map(row => row.reason_parts.map(({ text }) => text).join('; ')),
-      REASONS,
-    )
-    t.strictSame(
-      rows.map(row => codesOf(row.reason_parts)),
+t.test('rows and notes have their codes after they are stored', async t => {
+  const { harness } = await Importer.start(t)
+  const { id, rows, noteParts } = await upload(harness, FILE)
+  t.same(
+    rows.map(row => row.reason),
+    REASONS,
+  )
+  t.same(
+    rows.map(row => row.reason_parts.map(({ text }) => text).join('; ')),
+    REASONS,
+  )
+  t.strictSame(
+    rows.map(row => codesOf(row.reason_parts)),
+    [
       [
-        [
-          ['row-new-network', {}],
-          ['row-size-guessed', {}],
-        ],
-        [
-          ['row-not-mac', { text: 'x' }],
-          ['row-left-out', {}],
-        ],
-        [['row-octet-above', { octet: '300' }]],
+        ['row-new-network', {}],
+        ['row-size-guessed', {}],
       ],
-    )
-    t.same(noteParts.map(codesOf), [[['row-networks-guessed', { cidrs: '10.0.0.0/24' }]]])
-
-    const stored = harness.gateway.store.reads.imports.part(id, 0)?.rows ?? ''
-    const old = OLD_PARTS[version === SHORT_IMPORT_VERSION ? 1 : 0] ?? ''
-    const withoutSpans = (packed: string) =>
-      JSON.parse(`${inflateRawSync(Buffer.from(packed, 'base64'))}`, (key, value) =>
-        key === 'spans' ? undefined : value,
-      )
-    t.strictSame(withoutSpans(stored), withoutSpans(old), 'an older node finds what it would write')
-  }
+      [
+        ['row-not-mac', { text: 'x' }],
+        ['row-left-out', {}],
+      ],
+      [['row-octet-above', { octet: '300' }]],
+    ],
+  )
+  t.same(noteParts.map(codesOf), [[['row-networks-guessed', { cidrs: '10.0.0.0/24' }]]])
 })
 
 t.test('an import of an earlier release keeps its sentences, without codes', async t => {

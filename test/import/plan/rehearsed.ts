@@ -11,7 +11,6 @@ import {
 } from '../../../src/import/index.js'
 import { PackedRows, RowPacker } from '../../../src/import/packed-rows.js'
 import { ImportState } from '../../../src/service/imports/import-state.js'
-import { PLAN_VERSION } from '../../../src/service/imports/rehearse.js'
 import { ScratchState } from '../../../src/store/dry-run/scratch-state.js'
 import { openSerializedDatabase } from '../../../src/store/open.js'
 import type { StoreGateway } from '../../support/store-gateway.js'
@@ -52,7 +51,7 @@ export function previewOn(
     const need = step.value
     if (need?.type === 'begin') {
       scratch?.close()
-      const version = Math.max(PLAN_VERSION, need.parts.version)
+      const { version } = need.parts
       const terms = { ...user, narrowing: null, version, timeMs }
       // The header of a state on disk asks for a write-ahead log, which a database in memory cannot have.
       const image = Buffer.from(store.serialize()).fill(1, 18, 20)

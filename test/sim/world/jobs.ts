@@ -49,7 +49,6 @@ export function startJobs(node: SimulatedNode, context: ClusterContext): void {
     storedRows: () => store.reads.retentionStats(),
     pastAllocations: {
       // Ended allocations are kept, because the final check looks for every acknowledged one.
-      canDelete: () => false,
       oldestRevision: () => store.reads.oldestRevision(),
       search: (range, limit) => store.reads.searchPast(range, limit),
       pause: () => Promise.resolve(),

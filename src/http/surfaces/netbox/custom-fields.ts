@@ -8,12 +8,11 @@ import {
   type CustomFields,
   definedEntities,
   type FieldEntity,
-  fieldEntities,
   type Result,
   valueLimits,
 } from '../../../ledger/index.js'
 import { expectResult } from '../../../service/index.js'
-import { type Context, isUpgraded } from './context.js'
+import type { Context } from './context.js'
 import { changedDetails, storedFieldValues, userDetails } from './details.js'
 import { notFound, WrongFields, WrongValue } from './errors.js'
 import {
@@ -196,9 +195,9 @@ export const customFieldKind = defineKind({
       choice_set: null,
     }
   },
-  create: (input, context) => {
+  create: input => {
     // Without object types, it is for addresses and prefixes.
-    const entities = requestedEntities(input, context) ?? ['ip', 'subnet']
+    const entities = requestedEntities(input) ?? ['ip', 'subnet']
     return entities.map(entity => newField(input, entity))
   },
   createdFor: (bodies, stored) =>
@@ -208,7 +207,7 @@ export const customFieldKind = defineKind({
   update: ({ newest }, input, context) => {
     const definitions = definitionsWithSameName(newest, context)
     const present = definitions.map(({ entityType }) => entityType)
-    const wanted = requestedEntities(input, context) ?? present
+    const wanted = requestedEntities(input) ?? present
     if (present.some(entity => !wanted.includes(entity)))
       throw new WrongFields({
         object_types: ['Object types can only be added; delete this field and create another.'],
@@ -284,14 +283,11 @@ function objectTypesOf(field: CustomField, context: Context): readonly string[] 
     .map(({ entityType }) => objectTypeByEntity[entityType])
 }
 
-function requestedEntities({ object_types, content_types }: Input, context: Context) {
+function requestedEntities({ object_types, content_types }: Input) {
   const entities = [...new Set(object_types ?? content_types)].flatMap(type =>
     definedEntities.names.filter(entity => objectTypeByEntity[entity] === type),
   )
-  if (entities.length === 0) return null
-  // A cluster that is being upgraded goes on accepting a list with types that it does not know yet.
-  const known = entities.filter(entity => isUpgraded(context) || fieldEntities.has(entity))
-  return known.length > 0 ? known : entities
+  return entities.length === 0 ? null : entities
 }
 
 /** Like NetBox, this lets a limit of 0 pass, which clients send for none. @throws WrongFields */

@@ -1,17 +1,10 @@
 // Submits the commands of a write request as one log entry, so that it is applied all or nothing.
 
-import {
-  BULK_STEPS_MAX,
-  type Command,
-  commandVersionOf,
-  type Outcome,
-  type Result,
-  WHOLE_LISTS_VERSION,
-} from '../../../ledger/index.js'
+import { BULK_STEPS_MAX, type Command, type Outcome, type Result } from '../../../ledger/index.js'
 import { type IsOutdated, planAndRetry, Refused } from '../../../service/index.js'
 import type { Call } from '../../call.js'
 import { replay, storedOutcome, submit } from '../../commands/submit.js'
-import { type Context, contextOf, isUpgraded } from './context.js'
+import { type Context, contextOf } from './context.js'
 import { type ForItem, joinSteps } from './joined-steps.js'
 import type { AnyKind } from './object-kind.js'
 import { refusalError } from './refusal-errors.js'
@@ -41,7 +34,7 @@ export async function submitPlanned(
   return planAndRetry({
     retriesMax: RETRIES_MAX,
     outdatedIf: kind.outdatedIf,
-    mayRace: () => isUpgraded(contextOf(call)),
+    mayRace: true,
     plan: async (attempt, isOutdated) => {
       // Each log entry needs its own number ("part") under the request's idempotency key.
       const part = attempt * BULK_STEPS_MAX
@@ -73,19 +66,16 @@ type Entry = ({ readonly command: Command } | { readonly stored: Outcome }) & {
   readonly itemIndexes: readonly number[]
 }
 
-/** One entry, except in a cluster that is being upgraded and cannot run these commands as steps yet. */
+/** Joins the commands into one entry, unless an earlier try of the request has stored a single command. */
 function entriesOf(call: Call, plan: ReturnType<Planner>, stored: Outcome | null): Entry[] {
   const commands = plan.flatMap((own, itemIndex) => own.map(command => ({ command, itemIndex })))
   // A request that was begun command by command is finished that way.
   if (commands.length === 0 || stored?.ok === true) return commands.map(separateEntry)
-  const hasWholeLists = (call.view.reads.cluster()?.commandVersion ?? 1) >= WHOLE_LISTS_VERSION
   // Only a stored transaction tells a retry that the whole request is done.
-  const marksWhole = hasWholeLists && call.header('idempotency-key') !== undefined
+  const marksWhole = call.header('idempotency-key') !== undefined
   if (commands.length === 1 && !marksWhole) return commands.map(separateEntry)
   const steps = joinSteps(commands)
   const command = { type: 'transaction', steps: steps.map(step => step.command) } as const
-  if (!hasWholeLists && commandVersionOf(command) >= WHOLE_LISTS_VERSION)
-    return commands.map(separateEntry)
   return [{ command, itemIndexes: steps.map(step => step.itemIndex) }]
 }
 

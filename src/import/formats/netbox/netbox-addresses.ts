@@ -138,7 +138,7 @@ class AddressSpace {
     if (isInner && from.value < to.value && to.value < next)
       this.rows.range(row, {
         ...item,
-        customFields: { ...item.customFields, ...rangeMarker(true) },
+        customFields: { ...item.customFields, ...rangeMarker },
       })
     else this.rows.add(row, { type: 'named-range', name: null, outside: true, ...item })
   }

@@ -226,8 +226,6 @@ export class AddressPlanner {
       if (item.tags.includes(IMPORTED_TAG) && item.expiresMs !== null)
         return leftOut(clause('row-lease'), gatewayReason(network))
       if (!isHostAtGateway(item)) return unchangedVerdict(gatewayReason(network))
-      if (!this.state.hasModelVersion)
-        return leftOut(gatewayReason(network), clause('row-needs-upgrade'))
     }
     const blockRow = network && this.prefixes.blockAt(vrf, network.cidr, range)
     if (blockRow !== null) return refused(clause('row-in-block-of-row', { row: blockRow }))
@@ -244,7 +242,7 @@ export class AddressPlanner {
     const { source, mode } = this.merger
     const overwrites = source?.owns(allocation) ?? mode === 'overwrite'
     const isEdit = item.own && !item.own.written.dhcp && overwrites && hasEnds(holder, range)
-    const mayReplace = this.state.hasDhcpVersion && !isEdit && (source === null || overwrites)
+    const mayReplace = !isEdit && (source === null || overwrites)
     const asLease = mayReplace ? leaseVerdict(vrf, item, allocation) : null
     if (asLease !== null) return withRequiredFields(this.state, asLease)
     if (allocation.first !== allocation.last)
@@ -272,7 +270,7 @@ export class AddressPlanner {
       // It lies in a reserved CIDR, whose holder may reserve single addresses too.
       if (item.own === undefined) return leftOut(takenAs.reservation)
     }
-    const added = addVerdict(reserveStep(site.vrf, item, this.state.hasCloudFlag))
+    const added = addVerdict(reserveStep(site.vrf, item))
     return withRequiredFields(this.state, withNameFieldNotes(this.state, added))
   }
 

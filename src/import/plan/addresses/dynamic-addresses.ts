@@ -33,7 +33,7 @@ export class DynamicAddresses {
     isSource: boolean,
   ) {
     this.state = networks.state
-    this.mayRelease = this.state.hasNameSources && !this.state.needsGrants && !isSource
+    this.mayRelease = !this.state.needsGrants && !isSource
   }
 
   /** The allocation that has the IPv4 address. */

@@ -32,7 +32,7 @@ import { rangeOfHolder } from '../networks/networks.js'
 import { withRequiredFields } from '../required-fields.js'
 import { hostFactsOf, missingInside } from '../steps.js'
 import type { Holder, PlanningState, Step } from '../types.js'
-import { leftOut, NEEDS_UPGRADE, refused, type Verdict, withFirstStep } from '../verdict.js'
+import { leftOut, refused, type Verdict, withFirstStep } from '../verdict.js'
 import { heldByOther } from './holders.js'
 import { inUse, rangeText, takenAs } from './overlaps.js'
 
@@ -94,7 +94,7 @@ export function allocationVerdict(
   const isCapped = isTtlFilled ? item.ttlCapped : state.isTtlCapped(stored)
   const entry = claimEntry(vrf, networkText(site), stored, state.natInsideOf(stored), isCapped)
   // A name that is filled in brings its `unpublished` flag along.
-  const isNamedNow = !stored.hostname && item.hostname !== null && state.hasEditVersion
+  const isNamedNow = !stored.hostname && item.hostname !== null
   const here = isNamedNow ? { ...entry, unpublished: item.unpublished } : entry
   const inside =
     item.natInside && natText(vrf, { ...item.natInside, vrf: item.natInside.vrf ?? vrf })
@@ -107,7 +107,7 @@ export function allocationVerdict(
     {
       obstacles: Object.assign(obstaclesOf(stored, item, state), host?.obstacles),
       lost: host ? onlyHere(entry, host.item) : [],
-      step: isOutdated ? null : set => editStep(stored, item, set, state.hasEditVersion),
+      step: isOutdated ? null : set => editStep(stored, item, set),
     },
   )
   const hostOf = () => ({ ...stored, hostname: item.hostname ?? stored.hostname })
@@ -120,8 +120,6 @@ function obstaclesOf(stored: Allocation, item: ClaimItem, state: PlanningState):
   const mayNotLiftCap =
     !item.ttlCapped && state.isTtlCapped(stored) && state.wouldCapTtl(stored, TTL_MAX)
   return {
-    // An older node would publish it.
-    hostname: !state.hasEditVersion && item.unpublished && NEEDS_UPGRADE,
     mac: ofLease,
     // An older file of leases must not cut one short.
     expires_at:
@@ -145,12 +143,7 @@ function cutsShort(stored: Allocation, { expiresMs, hostname }: ClaimItem): bool
   )
 }
 
-function editStep(
-  stored: Allocation,
-  item: ClaimItem,
-  changes: ClaimChanges,
-  hasEditVersion: boolean,
-): Step {
+function editStep(stored: Allocation, item: ClaimItem, changes: ClaimChanges): Step {
   const { expiresMs, natText: nat, hostDetails, dhcpFields, ...set } = changes
   Object.assign(set, hostEdits(stored, set, dhcpFields))
   const { id = null, vrf = null, ip = '' } = item.natInside ?? {}
@@ -165,7 +158,7 @@ function editStep(
     ...{ type: 'allocation.update', id: stored.id, ifRevision: null, set },
     ...(expiresMs !== undefined && { expiresMs }),
     ...(nat && id === null && vrf !== null && { natInside: { vrf, ip } }),
-    ...(set.mac && item.own && hasEditVersion && { correctsMac: true }),
+    ...(set.mac && item.own && { correctsMac: true }),
   }
   return { phase: 'address', command }
 }
@@ -194,12 +187,12 @@ export function reservationVerdict(
 
 /** Whether an import without the flag has made the reservation. Somebody's own one at that address has another reason. */
 function lacksCloudFlag(
-  { state, mode }: Merger,
+  { mode }: Merger,
   stored: Reservation,
   row: ReservationItem | ReservedCidrItem,
 ): boolean {
   const isImported = 'keptByCloud' in row && stored.reason === row.description
-  return isImported && !stored.isCloud && state.hasCloudFlag && mode !== 'keep'
+  return isImported && !stored.isCloud && mode !== 'keep'
 }
 
 function networkText({ network }: Site): string | undefined {

@@ -4,8 +4,6 @@ import {
   formatAddress,
   type ImportCommand,
   type ImportStep,
-  KEPT_VERSION,
-  MENTION_ORIGIN_VERSION,
   parseAddress,
   stepText,
 } from '../../../ledger/index.js'
@@ -33,9 +31,6 @@ export function* planKept(
   const own = candidates.filter(one => !one.isElsewhere)
   const all = own.concat(candidates.filter(one => one.isElsewhere)).slice(0, OTHER_ROWS_MAX)
   if (all.length === 0) return { kept: [], notes: [] }
-  if (request.version < KEPT_VERSION)
-    return { kept: [], notes: stayFree(all, clause('row-needs-upgrade')) }
-  const hasOrigins = request.version >= MENTION_ORIGIN_VERSION
   const stepOf = (one: KeptAddress, at: number): ImportStep => ({
     // Beyond the file's rows, so that no row gets its outcome.
     row: parts.rowRoom + at,
@@ -44,7 +39,7 @@ export function* planKept(
       vrf: one.vrf,
       ip: one.ip,
       reason: reasonOf(request, one),
-      ...(hasOrigins && { mentionedAs: yieldsToRanges(one) ? 'range' : 'address' }),
+      mentionedAs: yieldsToRanges(one) ? 'range' : 'address',
     },
   })
   if (!parts.hadSteps) yield { type: 'begin', parts }

@@ -63,7 +63,7 @@ export class SiteAddresses {
       return this.names.plan({ parsed, vrf, item: { ...item, hostname, nameFrom }, stored, plan })
     }
     // The address was in use before it got this name, so it must never count as only a name.
-    const source = stored.details?.mac && this.dynamic.state.hasNameSources ? nameFrom : null
+    const source = stored.details?.mac ? nameFrom : null
     return Array.from(plan(item), row => keepingSource(row, stored, source))
   }
 
@@ -77,8 +77,7 @@ export class SiteAddresses {
   }
 
   #asUsual({ at, parsed, vrf }: Wanted, item: AddressItem): Iterable<PlannedRow> {
-    const { nameFrom: _, ...unmarked } = item
-    return this.addresses.plan(at, parsed, vrf, this.dynamic.state.hasNameSources ? item : unmarked)
+    return this.addresses.plan(at, parsed, vrf, item)
   }
 
   #isDynamic(spot: Spot, stored: Allocation | null): boolean {

@@ -2,8 +2,6 @@
 import {
   type Command,
   type DnsRecord,
-  importStepVersion,
-  RECORD_VERSION,
   readRecord,
   recordText,
   recordTypeOf,
@@ -23,7 +21,6 @@ import {
   addVerdict,
   changeVerdict,
   leftOut,
-  NEEDS_UPGRADE,
   plannedRow,
   refused,
   unchangedVerdict,
@@ -97,7 +94,7 @@ export class RecordPlanner {
   #read(
     item: RecordItem,
   ): Verdict | { zone: Zone; command: Command<'record.create'>; record: Terms } {
-    const { planned, state } = this.zones
+    const { planned } = this.zones
     const zone = planned.byName(zoneNameOf(item.zone) ?? '')
     if (zone === null) return refused(clause('row-no-zone', { name: excerptOf(item.zone) }))
     const lower = item.isAbsolute && planned.longestFor(item.fullName.toLowerCase())
@@ -114,15 +111,11 @@ export class RecordPlanner {
     }
     const record = readRecord(planned, zone, command)
     if (isFailure(record)) return refusedFor(record.refusal)
-    const hasLiteralAsterisk = record.name.replace(/^\*\./, '').includes('*')
-    if (hasLiteralAsterisk && !state.hasTxtAsterisks) return refused(NEEDS_UPGRADE)
     // In an export, `data` is what the strings say together. An edit of one alone leaves open which is meant.
     if (item.own && strings !== undefined && data !== '' && data !== record.data)
       return refused(uncoded('its data and its strings differ; empty one of them'))
     const { strings: _, ...plain } = { ...command, data: record.data, strings }
     const shortest = strings !== undefined && record.strings === undefined ? plain : command
-    if (!state.hasRecordVersion && importStepVersion(shortest) >= RECORD_VERSION)
-      return refused(NEEDS_UPGRADE)
     return { zone, command: shortest, record }
   }
 
@@ -131,9 +124,7 @@ export class RecordPlanner {
     if (this.#ttls.has(setKey)) return withNote(addVerdict(step), this.#secondTtl(setKey, ttl))
     this.#ttls.set(setKey, ttl)
     if (ttl === null) return addVerdict(step)
-    if (this.zones.state.hasRecordVersion)
-      return addVerdict({ phase: 'address', command: { ...command, ttl } })
-    return addVerdict(step, clause('row-added-without', { fields: 'ttl' }), NEEDS_UPGRADE)
+    return addVerdict({ phase: 'address', command: { ...command, ttl } })
   }
 
   /** @param ttl as it would be stored @returns null if the set of the stored record needs no change */
@@ -154,7 +145,6 @@ export class RecordPlanner {
     }
     const isFilled = item.own && this.merger.mode === 'fill' && stored.ttl === undefined
     if (this.merger.mode !== 'overwrite' && !isFilled) return ttlDiffers(from, to)
-    if (!this.zones.state.hasRecordVersion) return withNote(ttlDiffers(from, to), NEEDS_UPGRADE)
     this.#ttls.set(setKey, ttl)
     const target = { type: 'record.update', zone: zone.name, id: stored.id } as const
     // Before any record is added to the set, so that an undo finds those as they were made.

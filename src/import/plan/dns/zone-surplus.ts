@@ -77,10 +77,7 @@ export class ZoneSurplus {
       yield null
     }
     for (const name of addedPtrs.keys()) ofPtrs.add(name)
-    const isOld = !zones.state.hasRecordVersion
-    const old =
-      'Until every node is upgraded and upgrade.hold is lifted, hosts answer without their own TTL, and in every zone.'
-    return [...ofHosts.notes, ...ofRecords.notes, ...ofPtrs.notes, ...(isOld ? [uncoded(old)] : [])]
+    return [...ofHosts.notes, ...ofRecords.notes, ...ofPtrs.notes]
   }
 
   #visit(zone: Zone, host: Allocation, surplus: Tally): PlannedRow | null {

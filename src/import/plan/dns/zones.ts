@@ -14,6 +14,7 @@ import {
   readNewZoneName,
   serialOf,
   ZONE_LIST_LIMITS,
+  ZONES_MAX,
   type Zone,
   zoneNameOf,
 } from '../../../ledger/index.js'
@@ -31,7 +32,6 @@ import {
   addVerdict,
   changeVerdict,
   leftOut,
-  NEEDS_UPGRADE,
   plannedRow,
   refused,
   type Verdict,
@@ -102,7 +102,7 @@ export class ZonePlanner {
     const mayDelete = networks === null && this.merger.mode !== 'keep' && !state.needsGrants
     if (!mayDelete || upper === null || upper.name === name) return []
     const atTop = zones.recordsAt(upper, name).all
-    if (!atTop.some(({ type }) => type === 'NS') || zones.stored.size >= state.zonesMax) return []
+    if (!atTop.some(({ type }) => type === 'NS') || zones.stored.size >= ZONES_MAX) return []
     const below = [...state.names().recordsBelow(keyOfName(name))]
     return [...atTop, ...below.filter(({ zoneId }) => zoneId === upper.id)]
   }
@@ -115,7 +115,6 @@ export class ZonePlanner {
     const known = zones.byName(zoneNameOf(item.zone) ?? '')
     const firstRow = this.#zoneRows.get(known?.name ?? '')
     if (firstRow !== undefined) return leftOut(clause('row-row-has-it', { row: firstRow }))
-    if (!state.hasZoneVersion) return refused(NEEDS_UPGRADE)
     const context = {
       state: { zones },
       rows: { names: isCleared ? NO_NAMES : state.names() },
@@ -130,10 +129,10 @@ export class ZonePlanner {
       ...(!this.keepsVrf(item) && { vrf }),
       networks: item.networks ?? known?.networks ?? this.#ownNetworks,
       ...(ttl !== null && { ttl }),
-      ...(nsTtl !== null && state.hasRecordVersion && { nsTtl }),
+      ...(nsTtl !== null && { nsTtl }),
       ...(ns.length > 0 && { ns }),
       ...(contact !== null && { contact }),
-      ...(serial !== undefined && state.hasEditVersion && { serial: (serial + 1) >>> 0 }),
+      ...(serial !== undefined && { serial: (serial + 1) >>> 0 }),
       // Without the key, they could transfer the zone unsigned.
       secondaries: lacksKey ? [] : item.secondaries,
     }
@@ -158,17 +157,16 @@ export class ZonePlanner {
       secondaries: keyNote ? row.secondaries : wanted.secondaries.map(formatSecondary),
     }
     if (row.networks === null) return this.#existingOfFile(known, item)
-    const ns_ttl = !this.state.hasRecordVersion && NEEDS_UPGRADE
     return this.merger.verdict(entryFields.zone, zoneEntry(undefined, known), item, {
       step: set => this.#update(known, set),
-      obstacles: { secondaries: keyNote, tsig_key: keyNote, ns_ttl },
+      obstacles: { secondaries: keyNote, tsig_key: keyNote },
     })
   }
 
   /** Only a whole zone file changes its zone. It raises the serial, so that the old server's secondaries follow. */
   #existingOfFile(known: Zone, item: ZoneItem): Verdict {
     const { serial, nsTtl } = item
-    const mayChange = serial !== undefined && this.state.hasRecordVersion && !this.state.needsGrants
+    const mayChange = serial !== undefined && !this.state.needsGrants
     const isBehind =
       mayChange && this.merger.mode !== 'keep' && ((serial - serialOf(known)) | 0) > 0
     const raised = isBehind ? { serial: (serial + 1) >>> 0 } : {}

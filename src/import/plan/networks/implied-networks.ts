@@ -78,7 +78,7 @@ export class ImpliedNetworks {
       return around !== null && state.ranges(around, { first: value, last: value }).length > 0
     }
     if (item.type !== 'address') return false
-    const isLone = item.prefixLength === addressBits(family) && this.networks.state.hasModelVersion
+    const isLone = item.prefixLength === addressBits(family)
     if (isLone || (item.prefixLength === null && this.options.outside)) return true
     // Its network is about to be deleted, so it needs another.
     if (this.networks.state.networkAt(vrf, { family, value }) !== null) return false

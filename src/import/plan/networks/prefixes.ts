@@ -19,7 +19,7 @@ import type { Merger } from '../merger.js'
 import { withRequiredFields } from '../required-fields.js'
 import { blockStep, lateHoldStep, reserveStep, type Where } from '../steps.js'
 import type { PlanningState } from '../types.js'
-import { addVerdict, leftOut, NEEDS_UPGRADE, refused, type Verdict } from '../verdict.js'
+import { addVerdict, leftOut, refused, type Verdict } from '../verdict.js'
 import { cidrFrom, type EnclosingNetwork, type NetworkPlanner } from './networks.js'
 
 export class PrefixPlanner {
@@ -93,7 +93,6 @@ export class PrefixPlanner {
     if (name === '') return refused(uncoded('it has no name'))
     const whyNot = this.#refusalOf('region', vrf, network)
     if (whyNot !== null) return whyNot
-    if (!this.state.hasEditVersion) return leftOut(NEEDS_UPGRADE)
     const made = this.networks.findPlanned(vrf, network)
     if (made === null) return leftOut(clause('row-region-alone'))
     made.command = { ...made.command, region: { name, owner, status } }
@@ -123,8 +122,7 @@ export class PrefixPlanner {
 
   /** Keeps a run or block of our own export whole, although the gateway of its new network lies in it. */
   gatewayMark(network: EnclosingNetwork, { first, last }: AddressRange): Where {
-    const gateway =
-      'made' in network && this.state.hasEditVersion ? this.networks.gatewayOf(network) : null
+    const gateway = 'made' in network ? this.networks.gatewayOf(network) : null
     return gateway !== null && first <= gateway && gateway <= last ? { overGateway: true } : {}
   }
 
@@ -151,8 +149,7 @@ export class PrefixPlanner {
       ...this.regionMark(site),
       ...(made && this.gatewayMark({ cidr: parent, made }, range)),
     }
-    const isAround =
-      item.isHold && this.state.hasGiveBack && this.networks.inside(vrf, parent, range)
+    const isAround = item.isHold && this.networks.inside(vrf, parent, range)
     const step = isAround ? lateHoldStep(vrf, item, where) : blockStep(vrf, item, parent, where)
     return withRequiredFields(this.state, addVerdict(step))
   }

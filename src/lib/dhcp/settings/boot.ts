@@ -24,8 +24,6 @@ function bootFrom(read: (part: BootPart) => string | null | undefined): Boot | n
   return parts.length === 0 ? null : { ...NO_BOOT, ...Object.fromEntries(parts) }
 }
 
-export const storedBoot = (boot: Boot | null): Boot | null => bootFrom(part => boot?.[part])
-
 /** What a command means, whose added parts keep their values when they are omitted. */
 export function bootAfter(old: Boot | null, asked: Boot | null): Boot | null {
   return asked && { ...old, ...asked }

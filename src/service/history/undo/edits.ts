@@ -62,12 +62,12 @@ export function undoAllocationEdit(
   { id, revision, before, after }: NetChange,
   context: UndoContext,
 ): readonly TransactionStep[] {
-  const { nowMs, hasNameRules } = context
+  const { nowMs } = context
   const host = oldValues(before, after, hostFields)
   const set = {
     ...oldValues(before, after, allocationFields),
     ...oldHostTerms(before, after),
-    ...(hasNameRules && oldName(before, after)),
+    ...oldName(before, after),
     ...oldTtlRights(before, after, context),
     ...revertedCustomFields(before, after),
     ...(Object.keys(host).length === 0 ? {} : { host }),
@@ -117,7 +117,7 @@ function oldTtlRights(before: Image | null, after: Image | null, context: UndoCo
   const ttlOf = (image: Image | null) => (image?.custom_fields as CustomFields | undefined)?.dns_ttl
   const ttlZoneId = before?.ttl_zone_id ?? null
   const isSame = ttlOf(before) === ttlOf(after) && ttlZoneId === (after?.ttl_zone_id ?? null)
-  if (isSame || !context.hasTtlRights) return {}
+  if (isSame) return {}
   return context.restoresRights || ttlZoneId === NO_ZONE_ID ? { ttlZoneId } : {}
 }
 

@@ -46,10 +46,6 @@ export type UndoContext = {
   readonly nowMs: number
   /** Whether the same caller made the change within the last few minutes. */
   readonly isFresh: boolean
-  /** Whether the cluster knows who gave a lease its name. */
-  readonly hasNameRules?: boolean
-  /** Whether the cluster knows what the author of a `dns_ttl` was allowed. */
-  readonly hasTtlRights?: boolean
   /** False if the caller depends on grants and undoes another's change: she must not bring back what that took away. */
   readonly restoresRights?: boolean
   /** The network that contains the reservation's address now; null if that cannot be told. */

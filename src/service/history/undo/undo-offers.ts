@@ -1,14 +1,9 @@
 // Decides for which changes the history offers an undo. Later changes may still prevent that undo.
-import { type Change, DELETION_VERSION, isRestorableDeletion } from '../../../ledger/index.js'
+import { type Change, isRestorableDeletion } from '../../../ledger/index.js'
 import type { Access } from '../../access.js'
 import { visitInSlices } from '../../time-slicer.js'
-import type { View } from '../../view.js'
 import { iterateChangesOf } from './reads.js'
 import { mayBeUndone } from './steps.js'
-
-export function canRestoreDeletions({ reads }: View): boolean {
-  return (reads.cluster()?.commandVersion ?? 1) >= DELETION_VERSION
-}
 
 /**
  * A deletion cannot be judged by its own change. For example, a merge also deletes networks, but cannot be undone. So
@@ -22,7 +17,7 @@ export async function readUndoOffers(
   const deletions = changes.filter(({ action }) => action === 'network.deleted')
   const restorable = new Set<number>()
   const { store } = access.service.internal
-  const revisions = new Set(canRestoreDeletions(store) ? deletions.map(one => one.revision) : [])
+  const revisions = new Set(deletions.map(one => one.revision))
   // A revision can have thousands of changes, so this yields after each to let other requests run.
   function* examineRevisions(): Generator<null> {
     for (const revision of revisions) {

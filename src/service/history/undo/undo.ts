@@ -7,13 +7,9 @@ import {
   imageOf,
   isRestorableDeletion,
   isSignedInAdmin,
-  NAT_UNDO_VERSION,
-  PROMISE_VERSION,
   permissionOfStep,
-  RESTORE_VERSION,
   Reservation,
   type TransactionStep,
-  TTL_RIGHTS_VERSION,
 } from '../../../ledger/index.js'
 import type { Why } from '../../../lib/index.js'
 import type { Access } from '../../access.js'
@@ -25,7 +21,6 @@ import { type NatUndo, undoNatLinks } from './nat.js'
 import { reservationLocator } from './reads.js'
 import { undoReshaping } from './reshaping.js'
 import { type NetChange, SCANS_DECIDE, type UndoStep, undoStepsOf } from './steps.js'
-import { canRestoreDeletions } from './undo-offers.js'
 import { isEditedRecord, namer } from './zones.js'
 
 /**
@@ -66,7 +61,7 @@ export async function undoRevision<Answer>(
   const { store } = access.service.internal
   const { rest: changes, steps: natSteps } = await changesOf(access, store, revision)
   const checksRole = !access.isOpen && !access.rights?.isConfined
-  if (canRestoreDeletions(store) && isRestorableDeletion(changes)) {
+  if (isRestorableDeletion(changes)) {
     if (checksRole) await access.require('update')
     return submit({ type: 'deletion.undo', revision })
   }
@@ -82,7 +77,7 @@ export async function undoRevision<Answer>(
   if (checksRole)
     for (const permission of new Set(steps.map(permissionOfStep))) await access.require(permission)
   try {
-    return await submit(transactionOf(store, steps, revision))
+    return await submit({ type: 'transaction', steps, undoes: revision })
   } catch (error) {
     throw isChangedSince(error) ? new ServiceRefused({ code: 'changed-since', revision }) : error
   }
@@ -99,8 +94,7 @@ async function changesOf(access: Access, view: View, revision: number): Promise<
     return !seen.before !== !change.before || !seen.after !== !change.after
   }
   const needsGrants = rights !== null && !rights.permits('update')
-  const canRelink = (view.reads.cluster()?.commandVersion ?? 1) >= NAT_UNDO_VERSION
-  const planned = needsGrants && canRelink ? undoNatLinks(changes) : { steps: [], rest: changes }
+  const planned = needsGrants ? undoNatLinks(changes) : { steps: [], rest: changes }
   if (planned.rest.some(isHidden))
     throw new ServiceRefused(
       changes[0]?.origin.userId === caller?.user.id
@@ -124,13 +118,10 @@ function stepsFor(
   const isFresh = isCallersChange && nowMs - (first?.timeMs ?? 0) < RECENT_MS
   const { steps: opposites, rest } = undoReshaping(view.reads, netChangesOf(changes))
   const lookups = { networkIdOf: reservationLocator(view), nameOf: namer(view, rest) }
-  const version = view.reads.cluster()?.commandVersion ?? 1
   const context = {
     userId,
     nowMs,
     isFresh,
-    hasNameRules: version >= PROMISE_VERSION,
-    hasTtlRights: version >= TTL_RIGHTS_VERSION,
     restoresRights: isCallersChange || (rights?.permits('update') ?? true),
     ...lookups,
   }
@@ -159,17 +150,6 @@ function stepsFor(
   return [...ordered.map(({ command }) => command), ...opposites]
 }
 
-/** From `RESTORE_VERSION` on, the ledger adapts the steps to what has changed since that revision. */
-function transactionOf(
-  view: View,
-  steps: readonly TransactionStep[],
-  undoes: number,
-): Command<'transaction'> {
-  return (view.reads.cluster()?.commandVersion ?? 1) >= RESTORE_VERSION
-    ? { type: 'transaction', steps, undoes }
-    : { type: 'transaction', steps: steps.map(step => withoutLostVlan(view, step)) }
-}
-
 /** The ids of runs that took their ranges' place. Opening them again gives each range its id back. */
 function reopenedRunsOf(changes: readonly NetChange[]): ReadonlySet<number> {
   const idsOf = (matches: (change: NetChange) => boolean) =>
@@ -189,15 +169,6 @@ function hasFollowed({ entity, before, after }: NetChange, vlan: NetChange): boo
   return changedFields(before, after).every(field =>
     ['vlan_id', 'revision', 'updated_at'].includes(field),
   )
-}
-
-/** A network whose VLAN was released or renumbered since gets the bare number back. */
-function withoutLostVlan({ reads }: View, step: TransactionStep): TransactionStep {
-  if (step.type !== 'subnet.update' || typeof step.set.vlanClaimId !== 'number') return step
-  const claim = reads.number(step.set.vlanClaimId)
-  const vlanId = step.set.vlanId ?? reads.network(Number(step.id))?.subnet?.vlanId
-  const lasts = claim?.status === 'allocated' && claim.value === vlanId
-  return lasts ? step : { ...step, set: { ...step.set, vlanClaimId: null } }
 }
 
 function isReservationGoneOrReplaced({ reads }: View, { entity, id, after }: NetChange): boolean {

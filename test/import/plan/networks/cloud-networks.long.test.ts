@@ -1,7 +1,6 @@
 // A cloud network that goes into its own VRF is also reserved in the import's target VRF.
 import { CLOUD_PARTS_MAX } from '../../../../src/import/limits.js'
 import { formatCidr } from '../../../../src/ledger/index.js'
-import { PLAN_VERSION } from '../../../../src/service/imports/rehearse.js'
 import { t } from '../../../support/tap.js'
 import { Importer, type Preview } from '../../importer.js'
 
@@ -33,17 +32,16 @@ function resultsOf({ rows }: Preview): string[] {
   return [...new Set(rows.map(({ result }) => result))].sort()
 }
 
-for (const version of [PLAN_VERSION, 18, 19])
-  t.test(`VPCs are reserved once, and freed by the undo, at version ${version}`, async t => {
-    const importer = await Importer.start(t, version)
-    importer.import('Subnet\n10.64.0.0/12')
-    const file = vpcs(OTHER, LIVE, OTHER, '10.64.1.0/24')
-    t.same(resultsOf(importer.import(file)), ['add'])
-    t.same(reservedIn(importer), [LIVE, OTHER])
-    t.same(resultsOf(importer.preview(file)), ['same'])
-    importer.undo()
-    t.same(reservedIn(importer), [])
-  })
+t.test('VPCs are reserved once, and freed by the undo', async t => {
+  const importer = await Importer.start(t)
+  importer.import('Subnet\n10.64.0.0/12')
+  const file = vpcs(OTHER, LIVE, OTHER, '10.64.1.0/24')
+  t.same(resultsOf(importer.import(file)), ['add'])
+  t.same(reservedIn(importer), [LIVE, OTHER])
+  t.same(resultsOf(importer.preview(file)), ['same'])
+  importer.undo()
+  t.same(reservedIn(importer), [])
+})
 
 t.test('secondary and IPv6 CIDRs are reserved in a target VRF that is new', async t => {
   const importer = await Importer.start(t)

@@ -3,14 +3,11 @@
 // so any node can serve each step.
 import { createHash } from 'node:crypto'
 import { type Static, Type } from '@sinclair/typebox'
-import { ACCESS_VERSION } from '../../../../ledger/index.js'
-import { GatewayError } from '../../../../service/index.js'
 import { callerOf, requireAccessToken } from '../../../access/authorize.js'
 import { ApiError } from '../../../answer/api-error.js'
 import { publicUrlOf } from '../../../answer/public-url.js'
 import { noExtraFields } from '../../../answer/schema-parts.js'
 import { noStoreHeaders } from '../../../answer/send.js'
-import type { Call } from '../../../call.js'
 import { submit } from '../../../commands/submit.js'
 import { tokenExpiry } from '../../../commands/token-expiry.js'
 import { defineRoute, type Route } from '../../../route.js'
@@ -59,7 +56,6 @@ const beginLogin = defineRoute({
   example: exampleTerms,
   answers: { 200: { description: 'Show link and code; keep the token secret.', schema: Login } },
   handle: async (call, { body }) => {
-    requireUniqueHashes(call)
     const { text: token, hash, hint } = call.app.service.secrets.newApiToken()
     const hashHex = Buffer.from(hash, 'base64url').toString('hex')
     const { request, code } = split({ hint, hashHex }, body)
@@ -87,7 +83,6 @@ const confirmLogin = defineRoute({
   handle: async (call, { body }) => {
     const { user, principal } = callerOf(call)
     requireAccessToken(principal.kind)
-    requireUniqueHashes(call)
     const { hint, hashHex } = join(body)
     const { headers } = await submit(
       call,
@@ -105,12 +100,6 @@ const confirmLogin = defineRoute({
     return { status: 204, body: null, headers }
   },
 })
-
-/** Older versions would let a token with another's hash take its place. @throws GatewayError */
-function requireUniqueHashes({ app }: Call): void {
-  if ((app.service.nodeView.reads.cluster()?.commandVersion ?? 1) >= ACCESS_VERSION) return
-  throw new GatewayError('version-gate', 'known', 'this needs every node to be upgraded')
-}
 
 function split({ hint, hashHex }: Pending, { machine, days }: Terms) {
   const check = createHash('sha256').update([hint, hashHex, machine, days].join(' ')).digest('hex')

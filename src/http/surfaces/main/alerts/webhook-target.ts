@@ -1,10 +1,6 @@
 // Turns the URL and format in a request into the fields of a command. The URL of a webhook for Slack is a secret, so the
 // command contains it only in encrypted form.
-import {
-  WEBHOOK_OPTIONS_VERSION,
-  type Webhook,
-  type WebhookFormat,
-} from '../../../../ledger/index.js'
+import type { Webhook, WebhookFormat } from '../../../../ledger/index.js'
 import { invalidSecret } from '../../../answer/api-error.js'
 import type { Call } from '../../../call.js'
 
@@ -14,9 +10,9 @@ type Target = { readonly url: string; readonly format?: WebhookFormat; readonly 
 const HIDDEN_PATH = '/***'
 const SLACK_URL = /^https:\/\/hooks\.slack(-gov)?\.com\/services\//i
 
-/** Leaves out a format that does not change, so that such a command also works under an upgrade hold. @throws ApiError 400 */
+/** Leaves out a format that does not change. @throws ApiError 400 */
 export function targetOf(call: Call, wanted: Wanted, current?: Webhook): Target {
-  const { url, format = defaultFormat(call, url, current) } = wanted
+  const { url, format = defaultFormat(url, current) } = wanted
   const involvesSlack = format === 'slack' || current?.format === 'slack'
   if (involvesSlack && url.endsWith(HIDDEN_PATH))
     throw invalidSecret('url', `it must be the whole URL, with its path in place of ${HIDDEN_PATH}`)
@@ -41,7 +37,6 @@ export function targetChanges(
 }
 
 /** Slack refuses every other format, and its URL must not be stored as plain text because the format was forgotten. */
-function defaultFormat({ view }: Call, url: string, current?: Webhook): WebhookFormat {
-  const isAvailable = (view.reads.cluster()?.commandVersion ?? 1) >= WEBHOOK_OPTIONS_VERSION
-  return isAvailable && SLACK_URL.test(url) ? 'slack' : (current?.format ?? 'json')
+function defaultFormat(url: string, current?: Webhook): WebhookFormat {
+  return SLACK_URL.test(url) ? 'slack' : (current?.format ?? 'json')
 }

@@ -2,16 +2,14 @@
 // so every route is `guarded`: where sign-in is optional, other machines still need a token.
 import { type Static, Type } from '@sinclair/typebox'
 import {
-  asksForAlerts,
   formatCidr,
   NO_OWNER,
   parseCidr,
-  WEBHOOK_OPTIONS_VERSION,
   type Webhook,
   type WebhookFilter,
 } from '../../../../ledger/index.js'
 import { isFailure, omitUndefined } from '../../../../lib/index.js'
-import { expectResult, isOwnOf, requireManage, requireVersion } from '../../../../service/index.js'
+import { expectResult, isOwnOf, requireManage } from '../../../../service/index.js'
 import { invalidValueError } from '../../../answer/api-error.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import { noStoreHeaders } from '../../../answer/send.js'
@@ -230,8 +228,6 @@ function filterOf(
 ): Partial<WebhookFilter> {
   const idOf = (name: string) => (view.reads.vrfNamed(name) ?? notFound('VRF', name)).id
   const stored = actions?.map(action => schemas.ledgerActions.get(action) ?? action)
-  // A leader of an earlier release would skip the alerts without a word.
-  if (asksForAlerts(stored ?? [])) requireVersion(view.reads, WEBHOOK_OPTIONS_VERSION)
   return omitUndefined({
     actions: stored,
     vrfId: typeof vrf === 'string' ? idOf(vrf) : vrf,

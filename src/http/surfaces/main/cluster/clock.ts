@@ -2,7 +2,7 @@
 // full outage. Also available on a standalone node.
 
 import { Type } from '@sinclair/typebox'
-import { graceEndMs, OUTAGE_VERSION, UNCORRECTED_TIME } from '../../../../ledger/index.js'
+import { graceEndMs, UNCORRECTED_TIME } from '../../../../ledger/index.js'
 import { type LeaderView, tryLeaderView } from '../../../../service/index.js'
 import { timestamp, timestampOrNull } from '../../../answer/timestamps.js'
 import { view } from '../../../answer/view.js'
@@ -122,8 +122,7 @@ const settleClock = defineRoute({
   answers: { 200: { description: 'Done.', schema: Clock.schema } },
   handle: async (call, { body }) => {
     const keep = body.standstill === 'keep'
-    const version = call.app.service.nodeView.reads.cluster()?.commandVersion ?? 1
-    const confirmed = !keep && version >= OUTAGE_VERSION && { isConfirmed: true }
+    const confirmed = !keep && { isConfirmed: true }
     const { headers } = await submit(call, { type: 'clock.settle', keep, ...confirmed }, body)
     return { ...(await clockAnswer(call)), headers }
   },

@@ -33,7 +33,7 @@ import {
 import { SecretChangeView } from './secret-change-view.js'
 
 const tag = 'Cluster'
-const LEGACY_STATUS_PATH = '/cluster/status'
+const SHORT_STATUS_PATH = '/cluster/status'
 
 const raftStates: { readonly [Role in RaftStatusView['role']]: string } = {
   leader: 'StateLeader',
@@ -238,7 +238,7 @@ export function requireCluster(call: Call): void {
 
 const status = defineRoute({
   method: 'GET',
-  paths: ['/api/v1/cluster/status', LEGACY_STATUS_PATH],
+  paths: ['/api/v1/cluster/status', SHORT_STATUS_PATH],
   id: 'clusterStatus',
   tag,
   summary: 'The cluster as this node sees it',
@@ -246,8 +246,8 @@ const status = defineRoute({
   direct: true,
   answers: { 200: { description: 'Its members and their state.', schema: ClusterStatus.schema } },
   handle: async call => {
-    // A standalone node returns 404 on the legacy path, as older clients expect.
-    if (call.request.url?.startsWith(LEGACY_STATUS_PATH)) requireCluster(call)
+    // A standalone node returns 404 on the short path, which exists only in a cluster.
+    if (call.request.url?.startsWith(SHORT_STATUS_PATH)) requireCluster(call)
     const { app } = call
     const examination = await examineCluster(app.service)
     const { raft, leader, reports } = examination

@@ -7,14 +7,11 @@ import type { AddMemberCommand } from '../../../../ledger/index.js'
 import {
   awaitRemoval,
   correctAddresses,
-  GatewayError,
   requireLiveQuorum,
   requireRemainingVoter,
   transferLeadership,
-  votingField,
   warnOfLastHold,
 } from '../../../../service/index.js'
-import { ApiError } from '../../../answer/api-error.js'
 import type { Call } from '../../../call.js'
 import { type CommandResult, resultOrThrow, submit } from '../../../commands/submit.js'
 import { idempotencyOf } from '../../../request/request-headers.js'
@@ -124,14 +121,8 @@ const replaceNode = defineRoute({
       ...(reusesAddress ? ({ inPlace: true } as const) : {}),
     }
     warnOfLastHold(call.access, replaces)
-    try {
-      const { headers } = await addOrCorrect(call, command, body)
-      return { status: 204, body: null, headers }
-    } catch (error) {
-      const isAddressGated = reusesAddress && body.voting !== false && isVersionGate(error)
-      if (isAddressGated) throw addressNotReusableError(command)
-      throw error
-    }
+    const { headers } = await addOrCorrect(call, command, body)
+    return { status: 204, body: null, headers }
   },
 })
 
@@ -187,7 +178,7 @@ async function addOrCorrect(
   body: { readonly voting?: boolean },
 ): Promise<CommandResult> {
   const key = idempotencyOf(call, call.access.idempotencyScope, body)
-  const request = { ...command, ...votingField(call.access, body.voting) }
+  const request = body.voting === undefined ? command : { ...command, voting: body.voting }
   const corrected = await correctAddresses(call.access, request, key)
   return corrected === null ? submit(call, request, body) : resultOrThrow(call, corrected)
 }
@@ -195,23 +186,6 @@ async function addOrCorrect(
 function isSecondVoter(call: Call, nodeId: number): boolean {
   const voters = (call.view.reads.cluster()?.members ?? []).filter(({ nonVoting }) => !nonVoting)
   return voters.length === 2 && voters.some(voter => voter.nodeId === nodeId)
-}
-
-/** Whether the command was rejected because some member's software may be too old for it. */
-function isVersionGate(error: unknown): boolean {
-  return error instanceof GatewayError && error.code === 'version-gate'
-}
-
-/**
- * Reusing an address requires every member's software version to be known and recent enough. Retrying cannot help, as
- * the lost node will never report its version, so this is a conflict.
- */
-function addressNotReusableError({ raftAddress, replaces }: AddMemberCommand): ApiError {
-  return new ApiError(
-    409,
-    'member-address-taken',
-    `The address ${raftAddress} belongs to node ${replaces}, and can be taken over only once every node is known to run a program that allows it. Give the new node another port, or upgrade the others first.`,
-  )
 }
 
 function addMemberCommand(body: { node_id: number; addr: string; api_addr?: string }) {

@@ -4,7 +4,7 @@ import type { Service } from '../../../../service/index.js'
 
 const ANSWER_TIMEOUT_MS = 1_000
 
-/** The priorities of the voters that answer in time. Nodes up to release 1.4.0 have none. */
+/** The priorities of the voters that answer in time. */
 export async function votersPriorities(service: Service): Promise<ReadonlyMap<number, number>> {
   const { voters } = service.raft.status().membership
   const factsById = await service.memberFacts(voters, ANSWER_TIMEOUT_MS)
@@ -20,7 +20,7 @@ export function priorityWarnings(
   priorities: ReadonlyMap<number, number>,
 ): Warning[] {
   const leaderPriority = priorities.get(leader)
-  // A leader of an older release never hands over.
+  // The leader did not answer in time.
   if (leaderPriority === undefined) return []
   return [...priorities]
     .filter(([, priority]) => priority > leaderPriority)

@@ -10,15 +10,7 @@ import {
   scopeToTakeOver,
   wirePlacesIn,
 } from '../../../../ledger/index.js'
-import {
-  bootAfter,
-  isAsIfAbsent,
-  isFailure,
-  NO_BOOT,
-  SETTINGS_VERSION,
-  scopeFrom,
-  storedBoot,
-} from '../../../../lib/index.js'
+import { bootAfter, isFailure, NO_BOOT, scopeFrom } from '../../../../lib/index.js'
 import {
   planAndRetry,
   Refused,
@@ -84,7 +76,7 @@ const setDhcpScope = defineRoute({
     if (narrowed !== null) given.sharesWireWith = narrowed.places
     if (given.boot) given.boot = bootAfter(kept.boot ?? null, given.boot)
     // Unlike null, an empty `boot` keeps the parts that older programs do not know.
-    const scope = scopeToSend(call, { ...DEFAULT_DHCP_SCOPE, boot: NO_BOOT, ...kept, ...given })
+    const scope = scopeToSend({ ...DEFAULT_DHCP_SCOPE, boot: NO_BOOT, ...kept, ...given })
     const namesRanges =
       scope.rangeIds.length > 0 || scope.rules?.some(rule => (rule.ranges?.length ?? 0) > 0)
     if (body.take_over && !namesRanges) await requireOldRanges(call, findRealNetwork(call))
@@ -129,7 +121,7 @@ const updateDhcpScope = defineRoute({
         const stored = storedOutcome(call, body, part)
         if (stored !== null) return replay(call, stored)
         const network = findRealNetwork(call)
-        const scope = scopeToSend(call, { ...requireScope(network), ...givenSettings(body) })
+        const scope = scopeToSend({ ...requireScope(network), ...givenSettings(body) })
         const command = { type: 'dhcp.set', networkId, scope, takeOver: false } as const
         return submit(call, { ...command, ifRevision: ifRevision ?? network.revision }, body, part)
       },
@@ -209,14 +201,9 @@ async function target(call: Call) {
   }
 }
 
-/** Until all nodes know a setting, a scope that is sent back as it was shown must not be refused for naming it. */
-function scopeToSend(call: Call, scope: Scope): Scope {
-  const version = call.view.reads.cluster()?.commandVersion ?? 1
-  return scopeFrom(setting => {
-    if (setting.key === 'boot' && version < SETTINGS_VERSION) return storedBoot(scope.boot)
-    const isTooNew = version < (setting.added?.version ?? 0)
-    return isTooNew && isAsIfAbsent(setting, scope[setting.key]) ? undefined : scope[setting.key]
-  })
+/** Copies only the settings, in the order of their table. */
+function scopeToSend(scope: Scope): Scope {
+  return scopeFrom(setting => scope[setting.key])
 }
 
 async function settingsToTakeOver(call: Call, { rules }: DhcpSettings): Promise<Scope> {

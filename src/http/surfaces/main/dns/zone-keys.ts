@@ -1,11 +1,6 @@
 // /api/v1/zones/{name}/keys: the keys with which programs send DNS updates (RFC 2136).
 import { type Static, Type } from '@sinclair/typebox'
-import {
-  type Command,
-  type ZoneKey as KeyRow,
-  losses,
-  SHARED_KEY_VERSION,
-} from '../../../../ledger/index.js'
+import { type Command, type ZoneKey as KeyRow, losses } from '../../../../ledger/index.js'
 import {
   expectResult,
   keyWithSecret,
@@ -169,19 +164,12 @@ const deleteZoneKey = defineRoute({
   previewable: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async (call, { query }) => {
-    const isEverywhere = query.all_zones === true && (await canShareKeys(call))
-    const type = isEverywhere ? 'zone-key.revoke' : 'zone-key.delete'
+    const type = query.all_zones ? 'zone-key.revoke' : 'zone-key.delete'
     const target = { zone: call.param('name'), name: call.param('key') }
     const { headers } = await submit(call, { type, ...target }, null)
     return { status: 204, body: null, headers }
   },
 })
-
-/** It waits for the latest state, because the cluster may just have been upgraded, or the key just created. */
-async function canShareKeys(call: Call): Promise<boolean> {
-  await call.awaitLinearizableRead()
-  return (call.view.reads.cluster()?.commandVersion ?? 1) >= SHARED_KEY_VERSION
-}
 
 /** A request that repeats a key's name and secret adds the zone to that key. */
 async function createOrShare(call: Call, body: Static<typeof NewZoneKey>): Promise<Command> {
@@ -192,7 +180,9 @@ async function createOrShare(call: Call, body: Static<typeof NewZoneKey>): Promi
     const reason = 'cannot be combined with a secret, because the key keeps its own'
     throw new Refused({ code: 'invalid', field: 'existing', value: 'true', reason })
   }
-  if (body.secret !== undefined && (await canShareKeys(call))) {
+  if (body.secret !== undefined) {
+    // The key may just have been created on another node.
+    await call.awaitLinearizableRead()
     const matched = keyWithSecret(call.access, name, body.secret)
     if (matched !== null) return { type: 'zone-key.share', ...terms, matchedId: matched.id }
   }

@@ -15,7 +15,6 @@ import {
   answerPage,
   commaSeparatedJson,
   inMemoryList,
-  isIdCursor,
   type ListSource,
   streamResponse,
 } from '../../../lists/lists.js'
@@ -25,9 +24,6 @@ import { searchText } from '../search/search-text.js'
 import { word, Zone, ZoneList } from './zone-views.js'
 
 const UNSTREAMED_ZONES_MAX = 500
-
-/** Until the cluster has this command version, the next page may be requested from a node that cannot read a name. */
-const NAME_CURSOR_VERSION = 20
 
 const nameCursors = new KeyCursors<[name: string]>('zones', [''])
 
@@ -110,14 +106,6 @@ function pageOf(
 ): Answer {
   const render = (zone: ZoneRow): string => Zone.toJson(zone, call)
   if (query.sort === undefined) return answerPage(call, query, inMemoryList(zones, render))
-  if (countsZones(call, query.cursor)) {
-    const counted = zones.map((zone, index) => ({ id: index + 1, zone }))
-    return answerPage(
-      call,
-      query,
-      inMemoryList(counted, ({ zone }) => render(zone)),
-    )
-  }
   const { limit = call.app.options.pageLimit } = query
   const [after] = nameCursors.read(query) ?? []
   const start = after === undefined ? 0 : indexAfterZone(zones, after)
@@ -125,12 +113,6 @@ function pageOf(
   const last = zones.length > start + limit ? rows.at(-1) : undefined
   const headers = nameCursors.headers(call, last ? [last.name] : null, limit)
   return { status: 200, body: `[${rows.map(render).join(',')}]`, headers }
-}
-
-/** The cursor of 1.5.0 counts the zones that were sent. A walk that has begun with it keeps it. */
-function countsZones({ view }: Call, cursor: string | undefined): boolean {
-  if (cursor !== undefined) return isIdCursor(cursor)
-  return (view.reads.cluster()?.commandVersion ?? 1) < NAME_CURSOR_VERSION
 }
 
 function vrfIdOf(call: Call, vrf: string): number {

@@ -33,7 +33,6 @@ import { requireId } from '../../../request/ids.js'
 import { ifMatchRevision, isNotModified } from '../../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../../route.js'
 import { searchText } from '../search/search-text.js'
-import { precheckRecord } from './record-precheck.js'
 import { DnsRecord, DnsRecordPatch, NewDnsRecord, PublishedName, recordJson } from './zone-views.js'
 
 const common = { tag: 'DNS', scoped: true } as const
@@ -77,7 +76,6 @@ const createRecord = defineRoute({
       throw invalidValueError('data', '', 'must be given, or for a TXT its strings')
     const terms = { name, recordType, data, ...more, ...(ttl != null && { ttl }) }
     const command = { type: 'record.create', zone: call.param('name'), ...terms } as const
-    await precheckRecord(call, command, body)
     const { result, headers } = await submit(call, command, body)
     return { ...recordAnswer(call, expectResult(result, 'record').record, headers), status: 201 }
   },
@@ -122,7 +120,6 @@ const updateRecord = defineRoute({
     const [zone, id] = [call.param('name'), requireId('Record', call.param('id'))]
     const target = { zone, id, ifRevision: ifMatchRevision(call) }
     const command = { type: 'record.update', ...target, set: termsOf(body) } as const
-    await precheckRecord(call, command, body)
     const { result, headers } = await submit(call, command, body)
     return recordAnswer(call, expectResult(result, 'record').record, headers)
   },

@@ -1,7 +1,6 @@
 // Parses an upload in a child process, and limits how many of those run at once.
 
 import { FileRefused, readInProcess } from '../../../../import/index.js'
-import { LONG_SETTINGS_VERSION } from '../../../../ledger/index.js'
 import { readNameAddresses, zonesSeenBy } from '../../../../service/index.js'
 import { ApiError } from '../../../answer/api-error.js'
 import type { App } from '../../../app.js'
@@ -44,8 +43,7 @@ export async function parseUpload(call: Call, upload: Upload): ReturnType<typeof
   const zonesHere = zonesSeenBy(call.access)
     .filter(({ id }) => rights?.allows('manage', { zoneId: id }) ?? true)
     .map(zone => zone.name)
-  const hasLongSettings = (call.view.reads.cluster()?.commandVersion ?? 1) >= LONG_SETTINGS_VERSION
-  const allChoices = { ...choices, zonesHere, hasLongSettings }
+  const allChoices = { ...choices, zonesHere }
   const file = await readInProcess(content, allChoices, whenClientGone(call), {
     included: upload.included,
     lookUp: async names => {

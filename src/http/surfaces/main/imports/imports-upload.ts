@@ -37,7 +37,7 @@ export type Upload = {
 
 type RequestOptions = Static<typeof ImportChoices>
 const NAME_CHARACTERS_MAX = 200
-/** A node of release 1.5.0 reads only the first `file`, but refuses `files`. So clients send several as `files`. */
+/** Clients send one file as `file`, and several as `files`. */
 const FILE_FIELDS: readonly string[] = ['file', 'files']
 const FORM_FIELDS: readonly string[] = [...FILE_FIELDS, 'choices', 'included']
 /** Allowance for everything in a form other than the file, and so the limit for its choices. */
@@ -116,7 +116,7 @@ export async function idempotencyOfUpload(
 ): Promise<IdempotencyKey | null> {
   if (call.header('idempotency-key') === undefined) return null
   // A node of an earlier release, which knows no zones, must come to the same hash.
-  const { zonesHere: _zones, fileName: _name, hasLongSettings: _long, ...chosen } = choices
+  const { zonesHere: _zones, fileName: _name, ...chosen } = choices
   const { zones, origin, oldServer, clearEmpty, source, ...others } = chosen
   const file = Buffer.isBuffer(content)
     ? await hashOf(call, content)

@@ -3,7 +3,6 @@
 import {
   type Command,
   DEFAULT_VRF_NAME,
-  MODEL_VERSION,
   parseCidr,
   type StepReference,
   type TransactionStep,
@@ -54,14 +53,6 @@ export function networkCommand<Ref extends StepReference>(
 }
 
 export type NewNetworkCommand = Extract<TransactionStep, { type: 'network.create' }>
-
-/** While the cluster is being upgraded, gateway, VLAN number and the like are set by a second step. */
-export function forClusterVersion(command: NewNetworkCommand, version: number): TransactionStep[] {
-  const { subnet: set, ...bare } = command
-  if (version >= MODEL_VERSION || set === undefined) return [command]
-  const edit = { type: 'subnet.update', id: { step: 0 }, ifRevision: null, set } as const
-  return [bare, edit]
-}
 
 function placeAt<Ref>(cidr: string | Ref, body: NewNetworkInput<Ref>, prefix: string) {
   const { parent, prefix_length: prefixLength } = body

@@ -1,10 +1,9 @@
 // POST /api/v1/networks/copy: plans the copy of networks as an import.
 import { type Static, Type } from '@sinclair/typebox'
-import { COPY_VERSION, DEFAULT_VRF_NAME } from '../../../../ledger/index.js'
+import { DEFAULT_VRF_NAME } from '../../../../ledger/index.js'
 import {
   planCopy,
   planOfEarlierTry,
-  requireVersion,
   resolvePairs,
   type StoredPlan,
 } from '../../../../service/index.js'
@@ -79,7 +78,6 @@ async function plan(call: Call, body: Static<typeof NetworkCopy>): Promise<Store
   const { access } = call
   const key = idempotencyOf(call, access.idempotencyScope, body)
   const { reads } = await call.awaitLinearizableRead()
-  requireVersion(reads, COPY_VERSION)
   // The earlier try may have been applied, and its targets would no longer be empty.
   const earlier = key && planOfEarlierTry(access, key)
   if (earlier) return earlier

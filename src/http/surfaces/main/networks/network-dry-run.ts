@@ -2,7 +2,7 @@
 
 import { Type } from '@sinclair/typebox'
 import type { DeletionPreview, NetworkCommand, NetworkEffects } from '../../../../ledger/index.js'
-import { canRestoreDeletions, dryRunOfNetworks, type Reads } from '../../../../service/index.js'
+import { dryRunOfNetworks, type Reads } from '../../../../service/index.js'
 import { listOf, noExtraFields } from '../../../answer/schema-parts.js'
 import { view } from '../../../answer/view.js'
 import type { Call } from '../../../call.js'
@@ -63,7 +63,7 @@ export async function answerDryRun(
   const effects = await dryRunOfNetworks(call.access, command, write)
   const isPlainDeletion = command.type === 'network.delete' && !command.toParent
   const hasNoRegion = effects.deleted.every(({ region }) => region === null)
-  const isUndoable = canRestoreDeletions(call.view) && isPlainDeletion && hasNoRegion
+  const isUndoable = isPlainDeletion && hasNoRegion
   const body = DryRun.toJson({ ...effects, isUndoable }, call.view.reads)
   if (command.type !== 'network.delete' || effects.impact) return { status: 200, body }
   return { status: 200, body, headers: takeWarningsAsHeader(call) }

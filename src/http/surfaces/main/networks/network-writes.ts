@@ -30,11 +30,7 @@ import { expectNetwork, submit, throwWithoutStep } from '../../../commands/submi
 import { requireAddress } from '../addresses/allocation-command.js'
 import { unlinkedVlanWarnings } from '../pools/vlans.js'
 import type { NetworkPatch, NewNetwork } from '../schemas.js'
-import {
-  forClusterVersion,
-  type NewNetworkCommand,
-  networkUpdateCommand,
-} from './network-command.js'
+import { type NewNetworkCommand, networkUpdateCommand } from './network-command.js'
 import { hasLabels, tagsWithLabels } from './network-labels.js'
 
 /** How often a patch is planned again, if the network changes between reading and writing it. */
@@ -68,7 +64,7 @@ export function newNetworkSteps(
   command: NewNetworkCommand,
   body: Pick<NewNetwork, 'gateway' | 'gateway_name'>,
 ): TransactionStep[] {
-  const steps = forClusterVersion(command, reads.cluster()?.commandVersion ?? 1)
+  const steps = [command]
   if (!body.gateway_name) return steps
   const { place, vrf, allUsable = false } = command
   const cidrText = 'cidr' in place && typeof place.cidr === 'string' ? place.cidr : null

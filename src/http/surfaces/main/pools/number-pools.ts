@@ -170,7 +170,7 @@ const updatePool = defineRoute({
     const name = poolNameOf(call, 'number')
     const ifRevision = ifMatchRevision(call)
     const { description, admin_value: domain } = body
-    // A client may send back what it read, which must also work while the cluster is being upgraded.
+    // A client may send back what it read. An unchanged domain is not an edit.
     const isKept =
       domain === undefined ||
       domain === (await call.awaitLinearizableRead()).reads.numberPool(name)?.administrator

@@ -35,8 +35,6 @@ export class TransactionPlan {
    */
   resultsOfSteps(results: readonly Result[]): Result[] {
     const remaining = [...results]
-    const networkCount = results.filter(({ type }) => type === 'network').length
-    const wasUnderHold = networkCount > this.ownCommands.filter(givesNetwork).length
     const matched: Result[] = []
     for (const command of this.ownCommands.toReversed()) {
       let result = remaining.pop()
@@ -44,8 +42,6 @@ export class TransactionPlan {
         while (result && result.type !== 'network') result = remaining.pop()
       if (result === undefined) throw new Error('The ledger returned fewer results than steps.')
       matched.push(result)
-      // Under an upgrade hold, a second command has set the gateway and the like, and its result is the final one.
-      if (wasUnderHold && command.type === 'network.create' && command.subnet) remaining.pop()
     }
     return matched.reverse()
   }

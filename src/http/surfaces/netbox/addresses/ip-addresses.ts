@@ -254,7 +254,6 @@ function createCommands(input: Input, context: Context): readonly Command[] {
     if (reason !== null) throw new WrongFields({ address: [reason] })
   }
   const network = context.reads.networkAt(vrfId, address)
-  // A cluster that is being upgraded knows only the form that names the network.
   const place = network === null ? { vrf, address: ip, outside: true } : { ip }
   const mask = maskToKeep(address.prefixLength, network)
   const create = createAddressCommand(input, { networkId: network?.id ?? 0, place, mask }, context)

@@ -14,7 +14,7 @@ import {
 import { rangeMarker, tagsAfter } from '../../../../lib/index.js'
 import { mergeBuiltInFields } from '../built-in-fields.js'
 import type { AddressWithMask } from '../cidr-fields.js'
-import { type Context, isUpgraded } from '../context.js'
+import type { Context } from '../context.js'
 import { type FieldErrors, WrongFields } from '../errors.js'
 import type { VrfReference } from '../networks/vrf-references.js'
 import { vrfText } from '../networks/vrf-references.js'
@@ -51,11 +51,10 @@ export function createRangeCommand(input: Input, context: Context): Command {
   const network = reads.networkAt(vrfId, start)
   const mask = maskToKeep(start.prefixLength, network)
   const tags = tagsAfter([], input, { role: input.role })
-  const hasRanges = isUpgraded(context)
   const ends = { first: start.value, last: end.value }
   const mayBeRun = network !== null && ends.first < ends.last
-  if (mayBeRun && (!hasRanges || startsAsRun(network, ends, input, context))) {
-    const stored = { ...storedFieldsOf(input), ...rangeMarker(hasRanges) }
+  if (mayBeRun && startsAsRun(network, ends, input, context)) {
+    const stored = { ...storedFieldsOf(input), ...rangeMarker }
     return createClaimCommand(input, { networkId: network.id, place, mask }, tags, stored, context)
   }
   checkNoRunIn(network?.id ?? null, ends, null, context)

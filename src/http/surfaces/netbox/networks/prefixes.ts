@@ -29,7 +29,7 @@ import {
   prefixFilter,
   presentFamily,
 } from '../cidr-fields.js'
-import { type Context, isUpgraded } from '../context.js'
+import type { Context } from '../context.js'
 import { choice, flag, presentChoice, readOnlyField } from '../fields.js'
 import { byFlag, byNumber, byPredicate, byText, type FilterTable } from '../lists/filters.js'
 import { networkQ } from '../lists/q-filter.js'
@@ -170,19 +170,11 @@ export function createPrefixCommand(
     tags: tagsAfter([], tagFieldsOf(input), { role: input.role }) ?? [],
     holdHours: 0,
   } as const
-  const { customFields, ...builtIn } = subnetChangesOf(null, input, context)
+  const { customFields, ...builtIn } = subnetChangesOf(null, input)
   const set = { ...builtIn, customFields: newCustomFields(customFields) }
-  if (isUpgraded(context)) {
-    const { allUsable = false, vlanClaimId, ...facts } = set
-    const subnet = { gateway: null, vlanId: null, location: null, ...facts }
-    return { ...create, allUsable, subnet, ...(vlanClaimId ? { vlanClaimId } : {}) }
-  }
-  const hasSubnetFields =
-    Object.values(set.customFields).length > 0 || Object.values(builtIn).some(Boolean)
-  if (!hasSubnetFields) return create
-  // `{ step: 0 }` refers to the network that the transaction's first step creates.
-  const update = { type: 'subnet.update', id: { step: 0 }, ifRevision: null, set } as const
-  return { type: 'transaction', steps: [create, update] }
+  const { allUsable = false, vlanClaimId, ...facts } = set
+  const subnet = { gateway: null, vlanId: null, location: null, ...facts }
+  return { ...create, allUsable, subnet, ...(vlanClaimId ? { vlanClaimId } : {}) }
 }
 
 function updateCommands(network: Network, input: Input, context: Context): readonly Command[] {
@@ -201,7 +193,7 @@ function updateCommands(network: Network, input: Input, context: Context): reado
     })
   const newTags = tagsAfter(tags, tagFieldsOf(input), { role: input.role })
   const set = {
-    ...subnetChangesOf(network, input, context),
+    ...subnetChangesOf(network, input),
     ...(description === undefined ? {} : { description: description || null }),
     ...(newTags === undefined ? {} : { tags: newTags }),
   }
@@ -225,15 +217,9 @@ function isPool({ allUsable, subnet }: Network): boolean {
   return allUsable || subnet?.customFields.is_pool === true
 }
 
-/** The changes for `is_pool` and `vlan`, which are custom fields until the cluster is upgraded. */
-function poolAndVlanChanges(old: Network | null, { is_pool, vlan }: Input, context: Context) {
+/** The changes for `is_pool` and `vlan`. */
+function poolAndVlanChanges(old: Network | null, { is_pool, vlan }: Input) {
   const isStored = old?.subnet?.customFields.is_pool === true
-  const claimId = vlan === undefined ? undefined : (vlan?.id ?? null)
-  if (!isUpgraded(context))
-    return {
-      stored: { is_pool: is_pool === isStored ? undefined : is_pool, vlan: claimId },
-      ...(vlan === undefined ? {} : { vlanId: vlan?.claim.value ?? null }),
-    }
   return {
     stored: isStored && is_pool !== undefined ? { is_pool: null } : {},
     ...(is_pool === undefined || is_pool === old?.allUsable ? {} : { allUsable: is_pool }),
@@ -242,15 +228,11 @@ function poolAndVlanChanges(old: Network | null, { is_pool, vlan }: Input, conte
 }
 
 /** NetBox clients send gateway and location as custom fields. */
-function subnetChangesOf(
-  old: Network | null,
-  input: Input,
-  context: Context,
-): Command<'subnet.update'>['set'] {
+function subnetChangesOf(old: Network | null, input: Input): Command<'subnet.update'>['set'] {
   const { custom_fields = {}, comments, mark_utilized } = input
   const { gateway, location, ...others } = custom_fields
   const hasOthers = Object.keys(others).length > 0
-  const { stored, ...poolAndVlan } = poolAndVlanChanges(old, input, context)
+  const { stored, ...poolAndVlan } = poolAndVlanChanges(old, input)
   const customFields = mergeBuiltInFields(hasOthers ? others : undefined, {
     comments,
     mark_utilized,

@@ -1,6 +1,6 @@
 // /api/ipam/vrfs/. The default VRF is not listed, and other objects show it as `null`.
 
-import { DEFAULT_VRF_ID, rdOf, UNIQUE_RD_VERSION, type Vrf } from '../../../../ledger/index.js'
+import { DEFAULT_VRF_ID, rdOf, type Vrf } from '../../../../ledger/index.js'
 import { storedFieldsOf } from '../../../../lib/index.js'
 import { expectVrf } from '../../../commands/submit.js'
 import type { Context } from '../context.js'
@@ -83,13 +83,13 @@ export const vrfKind = defineKind({
     export_targets: presentRouteTargets(targetNamesOf(vrf, 'export'), context),
   }),
   slicedCounts: { ipaddress_count: countAddresses, prefix_count: countPrefixes },
-  create: (input, context) => {
-    const { name = '', description } = validated(input, null, context)
+  create: input => {
+    const { name = '', description } = validated(input)
     const details = changedDetails(null, input, storedFields)
     return { type: 'vrf.create', name, description: description || null, details }
   },
-  update: ({ id, revision: ifRevision, details }, input, context) => {
-    const { name, description } = validated(input, id, context)
+  update: ({ id, revision: ifRevision, details }, input) => {
+    const { name, description } = validated(input)
     const set = {
       ...(name === undefined ? {} : { name }),
       ...(description === undefined ? {} : { description: description || null }),
@@ -108,18 +108,10 @@ export const vrfKind = defineKind({
   },
 })
 
-/** Checks the rules that only NetBox has. @param id null when creating a VRF @throws WrongFields */
-function validated(input: Input, id: number | null, { reads }: Context): Input {
+/** Checks the rules that only NetBox has. @throws WrongFields */
+function validated(input: Input): Input {
   if (input.enforce_unique === false)
     throw new WrongFields({ enforce_unique: ['Addresses are unique in every VRF here.'] })
-  // The rest is for a cluster that is being upgraded, whose ledger does not check `rd` yet.
-  if ((reads.cluster()?.commandVersion ?? 1) >= UNIQUE_RD_VERSION) return input
-  const { rd = null } = input
-  // On create, a VRF with the same name is not an `rd` conflict, because the request may be a retry. If it is not, the
-  // command is refused for the duplicate name.
-  const ownId = id ?? reads.vrfNamed(input.name ?? '')?.id
-  const isTaken = rd !== null && reads.vrfs().some(vrf => vrf.id !== ownId && rdOf(vrf) === rd)
-  if (isTaken) throw new WrongFields(rdTakenErrors)
   return input
 }
 

@@ -12,7 +12,7 @@ import { type FieldTable, text } from '../fields.js'
 import { byText, type FilterTable } from '../lists/filters.js'
 import { type AnyKind, defineKind } from '../object-kind.js'
 import { referenceFilters } from '../tag-references.js'
-import { existsOrIsPlanned, isHiddenPool, type NumberBody, poolsOf, unlessUsed } from './numbers.js'
+import { existsOrIsPlanned, isHiddenPool, type NumberBody, poolsOf } from './numbers.js'
 
 const NAME_CHARACTERS_MAX = 100
 const storedFields = storedFieldsOf.pool
@@ -135,7 +135,7 @@ export function definePoolKind(objects: PoolKindOptions): AnyKind {
         type: 'number-pool.delete',
         name: pool.name,
         ifRevision: ifRevision ?? pool.revision,
-        ...unlessUsed(context),
+        unlessUsed: true,
       }
     },
     fromResult: (result: Result) => expectResult(result, 'number-pool').pool,

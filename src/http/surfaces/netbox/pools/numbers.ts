@@ -7,7 +7,6 @@ import {
   type NumberKind,
   type NumberPool,
   type Result,
-  VRF_NUMBERS_VERSION,
 } from '../../../../ledger/index.js'
 import {
   type HiddenPool,
@@ -16,7 +15,7 @@ import {
   type StoredFieldDefaults,
 } from '../../../../lib/index.js'
 import { allPages, expectResult, visitInSlices } from '../../../../service/index.js'
-import { type Context, isUpgraded } from '../context.js'
+import type { Context } from '../context.js'
 import { changedDetails, storedFieldValues, userDetails } from '../details.js'
 import { type FieldErrors, notFound, WrongFields } from '../errors.js'
 import type { FieldTable } from '../fields.js'
@@ -148,8 +147,8 @@ export function defineNumberKind(objects: NumberKindOptions): AnyKind {
         type: 'number.release',
         ...poolAndValueOf(item),
         ifRevision: revision,
-        ...unlessUsed(context),
-        ...(kind === 'rt' && editsVrfs(context) && { fromVrfs: true }),
+        unlessUsed: true,
+        ...(kind === 'rt' && { fromVrfs: true }),
       }
     },
     fromResult: numberedFromResult,
@@ -176,16 +175,6 @@ export function allocateNumberCommand(
   const details = changedDetails(null, input, storedFields)
   const fields = { pool, value, description: description || null, owner: null, details }
   return { type: 'number.allocate', ...fields, ...(name === undefined ? {} : { name }) }
-}
-
-/** Makes the ledger refuse to delete a VLAN that a prefix is in, once it can. */
-export function unlessUsed(context: Context): { readonly unlessUsed?: true } {
-  return isUpgraded(context) ? { unlessUsed: true } : {}
-}
-
-/** Whether the ledger can remove a deleted route target from its VRFs, as NetBox does. */
-function editsVrfs({ reads }: Context): boolean {
-  return (reads.cluster()?.commandVersion ?? 1) >= VRF_NUMBERS_VERSION
 }
 
 function poolAndValueOf({ claim, pool }: PooledNumber) {
