@@ -43,7 +43,7 @@ export type ProcessIo = {
   /** The member on this machine; `runProgram` looks for it. */
   readonly localNode?: LocalNode | null
   /** Told of the command's client, so that `runProgram` can explain a refusal. */
-  readonly onClient?: (client: Client) => void
+  readonly onClient?: (client: Client, hasToken: boolean) => void
 }
 
 type ClientFlags = ConnectionFlags & {
@@ -159,7 +159,7 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
       if (note !== '') io.stderr(note)
     },
   }
-  if (hasToken) io.onClient?.(client)
+  io.onClient?.(client, hasToken)
   return { client, output, warn, ...where }
 }
 

@@ -72,8 +72,10 @@ export async function runProgram(
   io: ProcessIo,
 ): Promise<number> {
   let client: Client | undefined
-  const onClient = (made: Client): void => {
+  let isSignedIn = false
+  const onClient = (made: Client, hasToken: boolean): void => {
     client = made
+    isSignedIn = hasToken
   }
   try {
     const invoked = invokedEntries(program, args)
@@ -88,7 +90,8 @@ export async function runProgram(
     return exitCodes.done
   } catch (error) {
     const exitCode = reportError(error, io)
-    if (client !== undefined && seemsMissing(error)) io.stderr(await confinementNote(client))
+    if (client !== undefined && isSignedIn && seemsMissing(error))
+      io.stderr(await confinementNote(client))
     if (client !== undefined && isUnknownRequest(error)) io.stderr(await olderServerNote(client))
     return exitCode
   }

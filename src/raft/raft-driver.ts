@@ -26,8 +26,6 @@ export type RaftDriverDependencies = Omit<CoreLoopDependencies, 'metrics'> & {
    * back. If omitted, there is no such check.
    */
   readonly history?: {
-    /** Whether that node is known to run a version that supports history reports. */
-    readonly reports: (nodeId: NodeId) => boolean
     /** Called once, after this node has permanently stopped participating. */
     readonly onConflict: (conflict: HistoryConflict) => void
   }
@@ -161,7 +159,6 @@ export class RaftDriver implements Raft {
     return new HistoryWatch({
       ...this.#dependencies,
       metrics,
-      reports: history.reports,
       commitHeardFrom: (nodeId, term) => this.#loop.contact.commitOf(nodeId, term),
       guard: work => void this.#loop.guard(work),
       onConflict: conflict => this.#withdraw(conflict),

@@ -65,9 +65,7 @@ export class RaftInstance {
     this.core = newCore(coreOptions, { ...loaded, applied: stateMachine.applied }, random)
     this.transport = network.transport(nodeId, this.process)
     this.streams = snapshots === undefined ? null : new MemoryStreams(network, nodeId, this.process)
-    // Peers send each other reports to detect a rolled-back disk; `reports(nodeId)` says whether a node's version does.
     const history = {
-      reports: world.options.reports,
       onConflict: (conflict: HistoryConflict) => void record.conflicts.push(conflict),
     }
     const isNonVoter = (id: NodeId): boolean => world.options.nonVoterIds?.includes(id) === true
@@ -86,7 +84,7 @@ export class RaftInstance {
           ? {}
           : { snapshots: { store: snapshots, streams: this.streams, isNonVoter } }),
         ...(onApplication === undefined ? {} : { onApplication }),
-        ...(world.options.reports(nodeId) ? { history } : {}),
+        history,
         onFatal: error => record.fatal.push(error),
       },
     )

@@ -18,8 +18,6 @@ export type ClusterOptions = {
   readonly network: Partial<NetworkOptions>
   /** Whether nodes that can make snapshots send them to each other. */
   readonly snapshots: boolean
-  /** Whether the node's version is new enough to send the reports with which peers detect a rolled-back disk. */
-  readonly reports: (nodeId: number) => boolean
 }
 
 const defaults: ClusterOptions = {
@@ -31,7 +29,6 @@ const defaults: ClusterOptions = {
   core: {},
   network: {},
   snapshots: false,
-  reports: () => true,
 }
 
 /** What all the nodes share. */

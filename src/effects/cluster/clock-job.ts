@@ -3,12 +3,7 @@
 // the time jump ("step") to them, and shifts all pending expiry times to match.
 
 import type { GatewayView } from '../../gateway/index.js'
-import {
-  type ClusterTime,
-  type Command,
-  DOWNTIME_GRACE_MS,
-  graceEndMs,
-} from '../../ledger/index.js'
+import { type ClusterTime, DOWNTIME_GRACE_MS, graceEndMs } from '../../ledger/index.js'
 import { activities, deferred, type Log, roughDuration } from '../../lib/index.js'
 import { runLoggingErrors, submitJobCommand } from '../job-commands.js'
 
@@ -75,8 +70,6 @@ type TermState = {
   readonly sinceMs: number
   hasRecordedDowntime: boolean
   hasComparedClocks: boolean
-  /** Whether we have logged that a member's version is too old for `clock.set`. */
-  hasLoggedVersionGate: boolean
   /** The clock difference being watched, and since when it has been stable. */
   observed: { readonly differenceMs: number; readonly sinceMs: number } | null
   /** How many expiry times were shifted since the last `clock.set`, and by how much. */
@@ -123,7 +116,7 @@ export class ClockJob {
     // A leader that has just started must apply its log before it knows whether there was downtime.
     if (clockReading === null) return true
     if (clockReading.standstillMs === 0) return this.#owesBriefDowntime(termState, clockReading)
-    // If a member's version is too old for `clock.set`, the leader enforces the grace period after downtime locally.
+    // Until the downtime has been recorded, the leader enforces the grace period itself.
     return clock.monotonicMs() - termState.sinceMs < DOWNTIME_GRACE_MS
   }
 
@@ -150,7 +143,6 @@ export class ClockJob {
         sinceMs: clock.monotonicMs(),
         hasRecordedDowntime: false,
         hasComparedClocks: false,
-        hasLoggedVersionGate: false,
         observed: null,
         shifted: null,
       }
@@ -195,7 +187,7 @@ export class ClockJob {
     { corrections }: ClusterTime,
     byMs: number,
   ): Promise<void> {
-    await this.#submitClockSet(termState, {
+    await submitJobCommand(this.#dependencies.gateway, {
       type: 'clock.set',
       how: 'standstill',
       byMs,
@@ -265,7 +257,12 @@ export class ClockJob {
     differenceMs: number,
   ): Promise<void> {
     const byMs = Math.round(differenceMs)
-    await this.#submitClockSet(termState, { type: 'clock.set', how: 'clocks', byMs, corrections })
+    await submitJobCommand(this.#dependencies.gateway, {
+      type: 'clock.set',
+      how: 'clocks',
+      byMs,
+      corrections,
+    })
     termState.hasComparedClocks = true
     termState.observed = null
     termState.shifted = { count: 0, byMs }
@@ -301,25 +298,6 @@ export class ClockJob {
   }
 
   /** The command carries the number of `corrections` so far, so that two leaders cannot correct the same error. */
-  async #submitClockSet(termState: TermState, command: Command<'clock.set'>): Promise<void> {
-    try {
-      await submitJobCommand(this.#dependencies.gateway, command satisfies Command)
-    } catch (error) {
-      const isVersionGate =
-        error instanceof Error && 'code' in error && error.code === 'version-gate'
-      if (isVersionGate && !termState.hasLoggedVersionGate) {
-        termState.hasLoggedVersionGate = true
-        const { byMs, how } = command
-        const consequence =
-          how === 'standstill'
-            ? `all nodes were off for ${roughDuration(byMs)}, and what expired meanwhile will not be released`
-            : `time stays ${roughDuration(byMs)} ${byMs > 0 ? 'behind' : 'ahead of'} the clocks`
-        const message = `${consequence} until every member runs this version: ipam cluster status shows which does not`
-        this.#dependencies.log.warn({ byMs }, message)
-      }
-      throw error
-    }
-  }
 }
 
 function leaseCountText(count: number): string {

@@ -105,10 +105,7 @@ export function warningsHeader(warnings: readonly Warning[]): string[] {
   return warnings.length === 0 ? [] : [WARNINGS_HEADER, headerJson(warnings.map(shownWarning))]
 }
 
-/**
- * Returns the call's warnings as a header, and keeps them out of the body. The CLI of 1.5.0 prints a `warnings` field
- * before some other CSV columns, so a response that never had that field would shift the columns that scripts read.
- */
+/** Returns the call's warnings as a header, and keeps them out of the body. */
 export function takeWarningsAsHeader({ access }: Call): string[] {
   const header = warningsHeader(access.warnings ?? [])
   access.warnings = null

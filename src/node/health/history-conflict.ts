@@ -12,8 +12,6 @@ import type { Store } from '../../store/index.js'
 export type HistoryConflictHandler = {
   /** Passed to the Raft driver. */
   readonly history: {
-    /** Whether that peer understands history reports, as every release that may connect does. */
-    readonly reports: (nodeId: number) => boolean
     readonly onConflict: (conflict: HistoryConflict) => void
   }
   /** Why this node has stopped taking part, and what to do; null when it has not. */
@@ -36,7 +34,6 @@ export function createHistoryConflictHandler(
   let reason: string | null = null
   return {
     history: {
-      reports: () => true,
       onConflict: conflict => {
         const { index, membership } = store.applied
         const { nodeId } = directory.identity

@@ -15,8 +15,6 @@ export type HistoryWatchDependencies = {
   readonly clock: Clock
   readonly log: Log
   readonly metrics: RaftMetrics
-  /** Whether that node is known to run a version that supports history reports. */
-  readonly reports: (nodeId: NodeId) => boolean
   /** Highest commit index that this node heard from that leader in that term. */
   readonly commitHeardFrom: (nodeId: NodeId, term: Term) => number
   /** Runs work that changes the Raft core, unless the node has stopped. An exception is fatal to the node. */
@@ -27,8 +25,6 @@ export type HistoryWatchDependencies = {
 
 type Peer = {
   connected: boolean
-  /** Whether the peer supports reports. Rechecked on every connection. */
-  reports: boolean
   /** Whether a report has arrived since the link last broke. */
   hasReported: boolean
   /** When we last asked the peer for a report. */
@@ -88,7 +84,6 @@ export class HistoryWatch {
   onPeer(nodeId: NodeId, state: 'connected' | 'disconnected'): void {
     const peer = this.#peer(nodeId)
     peer.connected = state === 'connected'
-    peer.reports = this.#dependencies.reports(nodeId)
     // The report goes first on a new link.
     if (peer.connected) this.#send(nodeId, peer)
     else peer.hasReported = false
@@ -109,7 +104,7 @@ export class HistoryWatch {
    */
   admits(from: NodeId, messages: readonly Message[]): boolean {
     const peer = this.#peer(from)
-    if (peer.reports && !peer.hasReported) {
+    if (!peer.hasReported) {
       this.#requestReport(from, peer)
       return false
     }
@@ -279,7 +274,7 @@ export class HistoryWatch {
   }
 
   #send(to: NodeId, peer: Peer, asksForReport = false): void {
-    if (this.#closed || !peer.reports) return
+    if (this.#closed) return
     const { core, stateMachine, transport } = this.#dependencies
     const { index, term } = stateMachine.applied
     const history = stateMachine.historyAt(index)
@@ -304,15 +299,14 @@ export class HistoryWatch {
   #peer(nodeId: NodeId): Peer {
     let peer = this.#peers.get(nodeId)
     if (peer === undefined) {
-      const reports = this.#dependencies.reports(nodeId)
-      peer = { ...UNKNOWN_PEER, reports }
+      peer = { ...UNKNOWN_PEER }
       this.#peers.set(nodeId, peer)
     }
     return peer
   }
 }
 
-const UNKNOWN_PEER: Omit<Peer, 'reports'> = {
+const UNKNOWN_PEER: Readonly<Peer> = {
   connected: false,
   hasReported: false,
   requestedMs: Number.NEGATIVE_INFINITY,

@@ -32,14 +32,6 @@ t.test('a static address is acknowledged only once the log has the promise', asy
   t.doesNotThrow(() => desk.allocate(STATIC))
 })
 
-t.test('while versions are mixed, it is acknowledged without a command', async t => {
-  const desk = await openDesk(t, {}, 12)
-  desk.allocate(STATIC, { mac })
-  t.has(await desk.take(STATIC), { type: 'ack' })
-  await desk.ask({ type: 'release', ciaddr: STATIC })
-  t.same(desk.submitted(), [])
-})
-
 t.test('a client that has given up its static address leaves no hold', async t => {
   for (const type of ['release', 'decline'] as const) {
     const desk = await openDesk(t)

@@ -136,22 +136,6 @@ t.test('a lease that firmware has left over does not stop the renewal of its sys
   t.same([await machine.renew(), machine.address], ['ack', A])
 })
 
-t.test(
-  'a server keeps its lease during an upgrade from command version 12, and after it',
-  async t => {
-    const desk = await openDesk(t, {}, 12)
-    await desk.take(A)
-    desk.setScope({ dnsServers: [A] })
-    const renewal = async (): Promise<unknown[]> => [
-      (await desk.ask({ type: 'request', ciaddr: A }))?.type,
-      desk.gateway.store.reads.cluster()?.commandVersion,
-    ]
-    t.same(await renewal(), ['ack', 12])
-    desk.apply(lease(2, ip(101), { isPxe: true }))
-    t.same(await renewal(), ['ack', 16])
-  },
-)
-
 t.test('the lease of an HTTP boot goes on to the system that it starts', async t => {
   const machine = (await open(t)).addDevice(1, [255, 1])
   machine.firmware = 'HTTPClient:Arch:00016'

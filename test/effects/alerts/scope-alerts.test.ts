@@ -9,8 +9,8 @@ import { t } from '../../support/tap.js'
 import { ALERT_JOB_INTERVAL_MS, AlertingWorld } from './alerting-world.js'
 
 /** The range has 40 addresses, from 10.0.0.100. */
-async function served(t: Test, scope: Partial<DhcpScope> = {}, version = PROMISE_VERSION) {
-  const world = new AlertingWorld(await openGateway(t, version))
+async function served(t: Test, scope: Partial<DhcpScope> = {}) {
+  const world = new AlertingWorld(await openGateway(t, PROMISE_VERSION))
   world.apply(network('10.0.0.0/24'))
   world.apply(range(1, '10.0.0.100', '10.0.0.139'))
   world.apply(serve(1, { rangeIds: [1], ...scope }))
@@ -76,13 +76,4 @@ t.test('there is an alert while a node finds that every address answers', async 
   t.same(await open(), ['scope-all-answer high'])
   world.apply(report([]))
   t.same(await open(), [])
-})
-
-t.test('none is raised while a node may run 1.1', async t => {
-  const { world, fillTo, open } = await served(t, {}, PROMISE_VERSION - 1)
-  fillTo(40)
-  t.same(await open(), [])
-  t.same(world.proposedCommands, [])
-  world.apply({ type: 'alerts.review', networkIds: [1], allocationIds: [], forgetBeforeMs: 0 })
-  t.same(world.alerts(), [])
 })

@@ -1,5 +1,5 @@
-// What the leader's clock job does and logs when it cannot set cluster time, because a member runs an older version. A
-// "standstill" is a period in which all nodes were off.
+// What the leader's clock job does and logs when it cannot set cluster time. A "standstill" is a period in which all
+// nodes were off.
 
 import { ClockJob, mayForgetByAge } from '../../../src/effects/index.js'
 import { GatewayError } from '../../../src/gateway/index.js'
@@ -12,10 +12,10 @@ const DAY_MS = 24 * HOUR_MS
 const START_MS = Date.UTC(2027, 0, 1)
 
 /**
- * A leader whose commands are all refused, because a member runs an older version. `differenceMs` is how far the nodes'
- * clocks are ahead of cluster time. `reading` is null while a new leader has not yet compared the clocks.
+ * A leader whose commands all fail. `differenceMs` is how far the nodes' clocks are ahead of cluster time. `reading` is
+ * null while a new leader has not yet compared the clocks.
  */
-async function leaderWithOlderMember(
+async function leaderThatCannotWrite(
   reading: { differenceMs: number; standstillMs: number } | null,
 ) {
   const clock = new SimClock()
@@ -29,7 +29,7 @@ async function leaderWithOlderMember(
       gateway: {
         submit: async command => {
           submitted.push(command)
-          throw new GatewayError('version-gate', 'known', 'older programs')
+          throw new GatewayError('no-leader', 'known', 'no quorum')
         },
       },
       leadingTerm: () => 3,
@@ -50,11 +50,8 @@ async function leaderWithOlderMember(
   return { clock, job, submitted, warnings }
 }
 
-const isVersionWarning = (message: string) =>
-  message.includes('until every member runs this version')
-
 t.test('a clock difference that cannot be applied yet is logged once, and retried', async t => {
-  const { clock, submitted, warnings } = await leaderWithOlderMember({
+  const { clock, submitted, warnings } = await leaderThatCannotWrite({
     differenceMs: 30 * DAY_MS,
     standstillMs: 0,
   })
@@ -64,26 +61,22 @@ t.test('a clock difference that cannot be applied yet is logged once, and retrie
   await clock.run(60_000)
   t.ok(submitted.length > 1)
   t.match(submitted[0], { type: 'clock.set', how: 'clocks', byMs: 30 * DAY_MS })
-  t.match(warnings.filter(isVersionWarning), [/^time stays 30 d behind the clocks until /])
 })
 
 t.test('expiry is suspended for an hour after a standstill that could not be recorded', async t => {
-  const { clock, job, submitted, warnings } = await leaderWithOlderMember({
+  const { clock, job, submitted } = await leaderThatCannotWrite({
     differenceMs: 0,
     standstillMs: 10 * HOUR_MS,
   })
   await clock.run(HOUR_MS - 10_000)
   t.ok(job.isExpirySuspended)
   t.match(submitted[0], { type: 'clock.set', how: 'standstill', byMs: 10 * HOUR_MS })
-  t.match(warnings.filter(isVersionWarning), [
-    /^all nodes were off for 10 h, and what expired meanwhile will not be released /,
-  ])
   await clock.run(20_000)
   t.notOk(job.isExpirySuspended)
 })
 
 t.test('nothing expires before a new leader knows whether there was a standstill', async t => {
-  const { job } = await leaderWithOlderMember(null)
+  const { job } = await leaderThatCannotWrite(null)
   t.ok(job.isExpirySuspended)
 })
 

@@ -1,6 +1,5 @@
 // Comparisons work through the history in slices, and report when they do not finish. The clusters here are idle, so
 // successive rounds have the same index.
-import { Packr } from 'msgpackr'
 import type { GatewayNode } from '../../support/gateway-cluster.js'
 import { t } from '../../support/tap.js'
 import { ComparingCluster, EVERY_MS } from './comparing-cluster.js'
@@ -10,7 +9,6 @@ const DAMAGE = `UPDATE changes SET line = line || ' ' WHERE ${OLDEST}`
 const REPAIR = `UPDATE changes SET line = rtrim(line) WHERE ${OLDEST}`
 /** The history has about 34 lines, and a slice has four. */
 const PASS_ROUNDS = 9
-const packr = new Packr({ useRecords: false })
 
 async function begin() {
   const fixture = await new ComparingCluster().begin()

@@ -198,13 +198,6 @@ t.test('a node that lost its disk is replaced at its own address', async t => {
     status: 409,
     json: { reason: 'member-address-taken' },
   })
-  harness.gateway.failure = new GatewayError('version-gate', 'known', 'older programs')
-  t.match(await harness.call('POST', replace, { ...body, addr: 'n2:5002' }), {
-    status: 409,
-    json: { error: /another port, or upgrade/ },
-  })
-  t.equal((await harness.call('POST', replace, { ...body, addr: 'n4:5004' })).status, 503)
-  harness.gateway.failure = null
   t.equal((await harness.call('POST', replace, { ...body, addr: 'n2:5002' })).status, 204)
   t.match(lastCommand(harness), { raftAddress: 'n2:5002', replaces: 2, inPlace: true })
   t.match((await harness.call('GET', '/cluster/status')).json.members, [

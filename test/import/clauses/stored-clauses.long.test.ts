@@ -1,3 +1,4 @@
+// The codes and fields of an import's reasons and notes, as they are stored and as the API shows them.
 import type { Clause } from '../../../src/import/index.js'
 import type { Harness } from '../../http/harness.js'
 import { t } from '../../support/tap.js'
@@ -33,7 +34,7 @@ async function upload(harness: Harness, file: string) {
 
 t.test('rows and notes have their codes after they are stored', async t => {
   const { harness } = await Importer.start(t)
-  const { id, rows, noteParts } = await upload(harness, FILE)
+  const { rows, noteParts } = await upload(harness, FILE)
   t.same(
     rows.map(row => row.reason),
     REASONS,

@@ -105,7 +105,9 @@ t.test('a rotation and a restore both find every encrypted field', async t => {
   }
   const rotated = neededValues(gateway.store.reads).map(({ text }) => text)
   await gateway.store.close()
-  const restored = readSealedValues(currentDatabasePath(directory) as string).map(({ text }) => text)
+  const restored = readSealedValues(currentDatabasePath(directory) as string).map(
+    ({ text }) => text,
+  )
 
   const encrypted = declared.filter(field => !NOT_ENCRYPTED.includes(field)).sort()
   t.same(rotated.sort(), encrypted.map(sealed), 'src/node/secrets/sealed-values.ts')

@@ -363,21 +363,3 @@ t.test(
     await write(cluster, 'on')
   },
 )
-
-t.test(
-  'in a rolling upgrade only new versions exchange reports, and old ones keep working',
-  async t => {
-    const cluster = await clusterOf(3, { reports: nodeId => nodeId !== 2 })
-    const reportLinks: string[] = []
-    cluster.network.onSendReport = (from, to) => void reportLinks.push(`${from}>${to}`)
-    await write(cluster, 'a')
-    await cluster.clock.run(REPORT_WAIT_MS)
-    await write(cluster, 'b')
-    t.notOk(
-      reportLinks.some(link => link.endsWith('>2')),
-      'the old one is sent nothing that it cannot read',
-    )
-    t.ok(reportLinks.includes('1>3') && reportLinks.includes('3>1'))
-    t.same(conflictsOf(cluster), {})
-  },
-)

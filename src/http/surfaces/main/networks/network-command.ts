@@ -43,7 +43,6 @@ export function networkCommand<Ref extends StepReference>(
     description: body.description ?? null,
     tags: body.tags ?? [],
     holdHours: body.hold_hours ?? 0,
-    // Omitted when not given, so that older nodes understand the command.
     ...(hasSubnet ? { subnet } : {}),
     ...(vlan ? { vlanClaimId: requireId('Number', vlan) } : {}),
     ...(body.all_usable ? { allUsable: true } : {}),

@@ -17,7 +17,6 @@ export const PlannedNetwork = view<Network & { readonly isUndoable?: boolean | u
     cidr: [networkCidr, formatCidr],
     vrf: [networkVrf, vrfNameOf],
     description: [stringOrNull, ({ description }) => description],
-    // As a field of the dry run itself, this would shift the CSV columns that the CLI of 1.4.0 prints.
     undoable: [
       Type.Optional(Type.Boolean({ description: 'Present only if its deletion can be undone.' })),
       ({ isUndoable }) => isUndoable || undefined,

@@ -144,8 +144,7 @@ export const prefixKind = defineKind({
       _depth: nesting?.above ?? 0,
     }
   },
-  create: (input, context) =>
-    createPrefixCommand(input, { cidr: formatCidr(input.prefix as Cidr) }, context),
+  create: input => createPrefixCommand(input, { cidr: formatCidr(input.prefix as Cidr) }),
   update: updateCommands,
   remove: (id, ifRevision) => ({ type: 'network.delete', id, ifRevision }),
   fromResult: expectNetwork,
@@ -160,7 +159,6 @@ export const prefixKind = defineKind({
 export function createPrefixCommand(
   input: Input,
   place: Extract<Command, { type: 'network.create' }>['place'],
-  context: Context,
 ): Command {
   const create = {
     type: 'network.create',
@@ -177,7 +175,7 @@ export function createPrefixCommand(
   return { ...create, allUsable, subnet, ...(vlanClaimId ? { vlanClaimId } : {}) }
 }
 
-function updateCommands(network: Network, input: Input, context: Context): readonly Command[] {
+function updateCommands(network: Network, input: Input): readonly Command[] {
   const { id, revision: ifRevision, tags } = network
   const { prefix, vrf, description } = input
   // Only the first command checks the revision, because it changes that revision.
