@@ -1,10 +1,9 @@
 // Clients that are the scope's servers, that share a MAC, or that boot from the network.
 import type { Test } from 'tap'
 import { type Command, NO_BOOT } from '../../../src/ledger/index.js'
-import { client, lease, setHost, withMac } from '../../ledger/dhcp-commands.js'
+import { client, setHost, withMac } from '../../ledger/dhcp-commands.js'
 import { allocate, expire, network, release, renew, restore } from '../../ledger/world.js'
 import { t } from '../../support/tap.js'
-import { openDesk } from '../desk.js'
 import { ip, LEASE_MS, Site } from '../restore/site.js'
 
 const A = ip(100)

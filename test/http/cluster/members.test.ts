@@ -2,7 +2,6 @@
 // plays the leader's part: `member.forget` completes a removal. `harness.gateway.view` is what the leader knows of the
 // members: a peer is `active` if the leader has heard from it lately, and `match` is the last log index it has.
 import type { Test } from 'tap'
-import { GatewayError } from '../../../src/gateway/index.js'
 import { COMMAND_VERSION, type Command } from '../../../src/ledger/index.js'
 import { t } from '../../support/tap.js'
 import { type Harness, leaderlessFollower, startHarness } from '../harness.js'
