@@ -172,7 +172,7 @@ async function addLaterFeatures(site: Site, networkId: string): Promise<void> {
   const version = await commandVersionOf(site.url)
   if (version >= 17) await addRecordTypesAndDhcpSettings(site, networkId)
   if (version >= 18)
-    await write(site, `${ZONE}/keys`, { name: 'certs', names: ['*'], types: ['TXT'] })
+    await write(site, `${ZONE}/keys`, { name: 'challenges', names: ['*'], types: ['TXT'] })
   if (version >= 19) {
     await write(site, '/api/v1/networks', { cidr: '192.168.8.0/24', tags: ['site=bonn-old'] })
     await write(site, '/api/v1/sites/bonn-old/rename', { name: 'bonn-new' })

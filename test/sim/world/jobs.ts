@@ -49,7 +49,7 @@ export function startJobs(node: SimulatedNode, context: ClusterContext): void {
     storedRows: () => store.reads.retentionStats(),
     pastAllocations: {
       // Ended allocations are kept, because the final check looks for every acknowledged one.
-      oldestRevision: () => store.reads.oldestRevision(),
+      oldestRevision: () => 0,
       search: (range, limit) => store.reads.searchPast(range, limit),
       pause: () => Promise.resolve(),
     },

@@ -1,5 +1,6 @@
 // Tests `ipam backup` (the file gets its final name only when complete, is not overwritten without --force, and
 // is tried) and `ipam effects`.
+
 import { createHash, randomBytes } from 'node:crypto'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,7 +10,9 @@ import { BackupReader } from '../../../../src/backup/index.js'
 import { createProgram, runProgram } from '../../../../src/cli/index.js'
 import { localCommands } from '../../../../src/cli/local/index.js'
 import type { Command } from '../../../../src/ledger/index.js'
+import { PREVIOUS_RELEASE } from '../../../../src/lib/index.js'
 import { tryRestore } from '../../../../src/node/index.js'
+import { SCHEMA_VERSION } from '../../../../src/store/index.js'
 import { openDatabase } from '../../../../src/store/open.js'
 import { Harness } from '../../../http/harness.js'
 import { dataDirectoryAfter, STATE_FILE } from '../../../store/check/damaged-state.js'
@@ -143,19 +146,26 @@ t.test('the cluster hears of a backup that was checked, and of no other', async 
   })
 })
 
-t.test('a backup that cannot be converted for a rollback is delivered with a warning', async t => {
-  const { harness, file } = await setUp(t, undefined, 17)
-  harness.gateway.store.takeConverted = () => Promise.reject(new Error('The disk is full.'))
-  const warned = { code: 0, err: /^warning: .*1\.3\.0 cannot restore it.*The disk is full\.\n$/ }
-  const run = await ipam(harness, ['backup', file, '--json'])
-  t.match(run, warned)
-  t.match(JSON.parse(run.out), {
-    restorable: true,
-    warnings: [{ code: 'backup-not-converted', details: { release: '1.3.0' } }],
-  })
-  t.ok(harness.logged.some(({ message }) => message.includes('could not be converted')))
-  t.match(await ipam(harness, ['backup', '-', '--no-check']), warned)
-})
+// A backup is converted only while this release has a schema of its own.
+if (PREVIOUS_RELEASE.schema < SCHEMA_VERSION)
+  t.test(
+    'a backup that cannot be converted for a rollback is delivered with a warning',
+    async t => {
+      const { harness, file } = await setUp(t, undefined, PREVIOUS_RELEASE.commandVersion)
+      harness.gateway.store.takeConverted = () => Promise.reject(new Error('The disk is full.'))
+      const warned = { code: 0, err: /^warning: .* cannot restore it.*The disk is full\.\n$/ }
+      const run = await ipam(harness, ['backup', file, '--json'])
+      t.match(run, warned)
+      t.match(JSON.parse(run.out), {
+        restorable: true,
+        warnings: [
+          { code: 'backup-not-converted', details: { release: PREVIOUS_RELEASE.version } },
+        ],
+      })
+      t.ok(harness.logged.some(({ message }) => message.includes('could not be converted')))
+      t.match(await ipam(harness, ['backup', '-', '--no-check']), warned)
+    },
+  )
 
 t.test('a misplaced allocation is named, and the backup restores', async t => {
   const { harness, file, directory } = await setUp(t, await stateAfter(t, misplacing(1)))
