@@ -1,9 +1,8 @@
 // A step of a transaction accepts the fields of its single request, and they have the same effect.
 import type { Json, OpenApiDocument } from '../../src/http/operations/openapi.js'
 import type { Schemas } from '../../src/http/operations/published-schema.js'
-import { StoreGateway } from '../support/store-gateway.js'
 import { t } from '../support/tap.js'
-import { Harness, startHarness } from './harness.js'
+import { type Harness, startHarness } from './harness.js'
 import { startOffice } from './subnet/office.js'
 
 const PATH = '/api/v1/transactions'
@@ -167,23 +166,6 @@ t.test('an edit builds on the earlier steps', async t => {
   }
   t.equal((await transact(harness, edit({ site: 'a', revision: 1 }))).status, 412)
   t.equal((await transact(harness, edit({ site: 'a', id: 'net-9' }))).status, 404)
-})
-
-t.test('under an upgrade hold, a step works or waits as its request does', async t => {
-  const harness = await new Harness(await StoreGateway.openFor(t, 8)).start()
-  t.teardown(() => harness.server.close())
-  t.has(await transact(harness, named), { status: 503, json: { reason: 'version-gate' } })
-  const { json } = await transact(
-    harness,
-    { create_network: { cidr: '10.0.0.0/24', gateway: '10.0.0.1', site: 'bonn' } },
-    { create_network: { cidr: '10.1.0.0/24' } },
-    { allocate: { network_id: { step: 1 } } },
-  )
-  t.match(json.results, [
-    { gateway: '10.0.0.1', site: 'bonn' },
-    { cidr: '10.1.0.0/24' },
-    { ip: '10.1.0.1' },
-  ])
 })
 
 t.test('a reservation takes ttl_hours or until', async t => {

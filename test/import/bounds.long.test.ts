@@ -103,7 +103,7 @@ t.test('other work runs while a large form is read', async t => {
   })
   const [part] = await readForm(formOf(partOf(FILE_HEAD, 'x'.repeat(8 << 20))), FORM_TYPE)
   clearImmediate(next)
-  t.match(part, { fileName: 'a/b.csv', content: { length: 8 << 20 } })
+  t.same([part?.fileName, part?.content.length], ['a/b.csv', 8 << 20])
   t.ok(turns >= 100, `${turns} turns of the event loop`)
 })
 

@@ -65,12 +65,6 @@ t.test('a served host keeps them, and gets the rest of its row', async t => {
   await has({ ...first, owner: 'Ann' })
 })
 
-t.test('a cluster that is not upgraded gets the address without them', async t => {
-  const { added, has } = await start(t, 16)
-  t.match(added, /^add.*without dhcp_lease_time, dhcp_dns_servers, other_macs.*upgraded/)
-  await has({})
-})
-
 t.test('a mistake in the file is named', async t => {
   const { importer } = await start(t)
   for (const [fields, reason] of [

@@ -153,18 +153,6 @@ t.test('NAT goes by address, in whatever order, and never by an old id', async t
   t.strictSame(await importer.entries('&network=10.51.0.4/31'), circle)
 })
 
-t.test('a cluster that is being upgraded applies what it can, and names the rest', async t => {
-  const importer = await Importer.start(t, 16)
-  const hold = host(40, { entry: 'hold', expires_at: '2091-01-01T00:00:00Z' })
-  importer.import(fileOf(...planOf('old', 2091)))
-  const { rows } = importer.import(fileOf(...planOf('new', 2092), hold), overwrite)
-  const changed = rows.filter(({ result }) => result === 'change').map(({ value }) => value)
-  t.same(changed, [network, '10.51.0.5', '10.51.0.20-10.51.0.29', '10.51.0.64/28'])
-  for (const { result, reason } of rows)
-    if (result !== 'change') t.match(reason, /needs every node upgraded, and upgrade\.hold lifted$/)
-  t.match(await importer.entries('&entries=address'), [{ hostname: 'new', expires_at: /^2091/ }])
-})
-
 t.test('a run or block stays whole around the gateway', async t => {
   const run = host(4, { entry: 'range', last_address: '10.51.0.7' })
   for (const entry of [run, { entry: 'block', vrf, network, block: '10.51.0.4/30' }]) {

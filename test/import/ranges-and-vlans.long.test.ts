@@ -1,10 +1,9 @@
 // Exports and imports of named ranges, addresses outside networks, `all_usable`, VLANs and reservations' details.
 import type { Test } from 'tap'
 import { jobSubmitContext } from '../../src/effects/job-commands.js'
-import { type Command, MODEL_VERSION } from '../../src/ledger/index.js'
+import type { Command } from '../../src/ledger/index.js'
 import { netboxForms, netboxImportErrors } from '../export/netbox-form.js'
 import { startImportServer } from '../support/import-server.js'
-import { StoreGateway } from '../support/store-gateway.js'
 import { t } from '../support/tap.js'
 
 type Server = Awaited<ReturnType<typeof startImportServer>>
@@ -212,33 +211,6 @@ t.test('what exists is filled in, and the undo takes that back', async t => {
   ]
   t.match((await imported(t, server, fileOf(around))).rows, [{ result: 'add' }, { result: 'same' }])
 })
-
-t.test(
-  'a cluster that is being upgraded imports as before, and exports no id of a VLAN',
-  async t => {
-    const server = await startImportServer(t, await StoreGateway.openFor(t, MODEL_VERSION - 1))
-    const network = { entry: 'network', ...lan, gateway: '10.0.0.1', vlan: 30 }
-    const old = [
-      { ...network, custom_fields: { vlan: 1 }, vlan_pool: 'west' },
-      { entry: 'address', address: '10.0.0.1' },
-      vlanPool('west'),
-      { entry: 'number', pool: 'west', kind: 'vlan', number: '30' },
-    ]
-    await imported(t, server, fileOf(old))
-    t.strictSame(await entriesIn(server, 'entries=network'), [network], 'the id is not honoured')
-    await run(t, server, {
-      type: 'subnet.update',
-      id: 1,
-      ifRevision: null,
-      set: { customFields: { vlan: 1 } },
-    })
-    t.strictSame(await entriesIn(server, 'entries=network'), [{ ...network, vlan_pool: 'west' }])
-    const versions = () => server.gateway.submitsAsked.map(({ context }) => context.version)
-    t.notOk(versions().includes(MODEL_VERSION))
-    await server.ask('POST', '?name=file', fileOf([printers]))
-    t.equal(versions().at(-1), MODEL_VERSION, 'a range needs the new version')
-  },
-)
 
 t.test("a NetBox's prefix gets its own VLAN, or else the bare number", async t => {
   const vlans = [

@@ -5,7 +5,6 @@ import { Site, siteFiles } from './site-files.js'
 
 const NETWORKS = 'Subnet\n10.7.0.0/24'
 const RANGE = 'subnet 10.7.0.0 netmask 255.255.255.0 { range 10.7.0.100 10.7.0.102; }\n'
-const VERSION_OF_1_3 = 17
 
 const linesAbout = ({ lines }: { readonly lines: string[] }, text: string): string[] =>
   lines.filter(line => line.includes(text))
@@ -38,17 +37,15 @@ t.test('an address that was in use before a file named it is not only a name', a
 })
 
 t.test('a fixed host gets its MAC and keeps its name in DNS, whatever the mode', async t => {
-  for (const version of [undefined, VERSION_OF_1_3])
-    for (const existing of ['fill', 'overwrite', 'keep'] as const) {
-      const site = await Site.start(t, version)
-      site.import(NETWORKS)
-      site.import(siteFiles.forward)
-      site.import(siteFiles.config, { existing })
-      const what = `${existing}, version ${version}`
-      t.ok((await site.addresses()).includes('10.7.0.21 52:54:00:00:01:21 status=reserved'), what)
-      const answers = (await site.answers()).filter(line => line.endsWith(' 10.7.0.21'))
-      t.strictSame(answers, ['mill A 10.7.0.21'], what)
-    }
+  for (const existing of ['fill', 'overwrite', 'keep'] as const) {
+    const site = await Site.start(t)
+    site.import(NETWORKS)
+    site.import(siteFiles.forward)
+    site.import(siteFiles.config, { existing })
+    t.ok((await site.addresses()).includes('10.7.0.21 52:54:00:00:01:21 status=reserved'), existing)
+    const answers = (await site.answers()).filter(line => line.endsWith(' 10.7.0.21'))
+    t.strictSame(answers, ['mill A 10.7.0.21'], existing)
+  }
 })
 
 t.test('a hosts file names an address of a range by a record, before or after it', async t => {
@@ -74,21 +71,6 @@ t.test("newer files of a site do not make its clients' names permanent", async t
   const records = (await site.importer.entries()).filter(({ entry }) => entry === 'record')
   t.notMatch(JSON.stringify(records), /anna|gone/)
 })
-
-t.test(
-  'under the version of 1.3.0, a range that names have filled is refused with the cure',
-  async t => {
-    const site = await Site.start(t, VERSION_OF_1_3)
-    site.import(NETWORKS)
-    site.import(siteFiles.forward)
-    t.match(linesAbout(site.import(RANGE), '-10.7.0.102'), [/^refused .* undo the import that/])
-    site.importer.undo(1)
-    site.import(RANGE)
-    site.import(siteFiles.forward)
-    t.ok((await site.addresses()).includes('10.7.0.100 10.7.0.102 status=dhcp'))
-    t.ok((await site.answers()).includes('pool-100 A 10.7.0.100'))
-  },
-)
 
 t.test("dnsmasq's host gets its MAC from one line, and its name from another", async t => {
   const site = await Site.start(t)
@@ -133,13 +115,6 @@ subnet 10.7.${n}.0 netmask 255.255.255.0 { option routers 10.7.${n}.1; range 10.
     { statement: /^zone 1\..*\(and 2 more\)$/, networks: null },
   ])
   t.equal(dhcp?.losses.length, 2)
-})
-
-t.test('under the version of 1.3.0, a host with several domains arrives without them', async t => {
-  const site = await Site.start(t, VERSION_OF_1_3)
-  const host = 'hardware ethernet 52:54:00:00:01:20; fixed-address 10.7.0.20;'
-  const file = `${RANGE}host a { ${host} option domain-name "a.example b.example"; }`
-  t.match(linesAbout(site.import(file), '10.7.0.20'), [/^add .* without dhcp_domain.* upgraded/])
 })
 
 t.test("the configuration deletes the clients' records that an earlier release stored", async t => {

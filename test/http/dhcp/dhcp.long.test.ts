@@ -1,10 +1,7 @@
 // DHCP scopes and leases over HTTP, on every surface.
 import type { Test } from 'tap'
-import { commandVersionOf } from '../../../src/ledger/index.js'
-import { StoreGateway } from '../../support/store-gateway.js'
 import { t } from '../../support/tap.js'
 import { inDefault, listed, startScoped } from '../access/scoped.js'
-import { Harness } from '../harness.js'
 import { lease } from './dhcp-leases.js'
 
 const DHCP = 'networks/net-3/dhcp'
@@ -73,38 +70,6 @@ t.test('a scope that is switched off keeps its settings, its ranges and its leas
   await admin(`DELETE ${DHCP}`)
   t.equal((await admin(`PATCH ${DHCP}`, { enabled: true })).status, 404)
   t.equal((await disable()).status, 200, 'a repeated request gets its answer')
-})
-
-t.test('switching a scope off needs all nodes upgraded, but sending it back does not', async t => {
-  const gateway = await StoreGateway.open(':memory:', 16)
-  t.teardown(() => gateway.store.close())
-  const harness = await new Harness(gateway).start()
-  t.teardown(() => harness.server.close())
-  await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' })
-  const send = (method: string, body: object) =>
-    harness.call(method, '/api/v1/networks/net-1/dhcp', body)
-  const neededVersion = () =>
-    Math.max(...gateway.submitsAsked.splice(0).map(({ command }) => commandVersionOf(command)))
-  const { json: shown } = await send('PUT', {
-    boot: { bios: 'a' },
-    options: [{ name: 'mtu', value: 1400 }],
-  })
-  for (const method of ['PUT', 'PATCH']) {
-    t.has((await send(method, shown)).json, { enabled: true, revision: shown.revision })
-    t.equal(neededVersion(), 13)
-  }
-  for (const body of [{ lease_time: 8 * 86_400 }, { options: [{ name: 't1', value: 60 }] }])
-    t.equal((await send('PATCH', body)).status, 400)
-  for (const body of [
-    { enabled: false },
-    { router: 'none' },
-    { send_hostname: true },
-    { always_send: [26] },
-    { boot: { file: 'a' } },
-  ]) {
-    await send('PUT', body)
-    t.equal(neededVersion(), 17)
-  }
 })
 
 t.test('a wrong setting is refused by the name that it has in the request', async t => {

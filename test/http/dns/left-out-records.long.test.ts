@@ -7,26 +7,23 @@ import { startPlan } from '../networks/plan.js'
 const ZONE = '/zones/corp.example'
 const BAD_PATTERN = '1 1 u sip "!^+49!x!" .'
 
-for (const version of [17, 18])
-  t.test(`at version ${version}, it is neither added nor made by an edit`, async t => {
-    const { api, gateway } = await startPlan(t, version)
-    gateway.apply(zone('corp.example'))
-    gateway.apply(record('x', 'TXT', 'text'))
-    const submitCount = gateway.submitsAsked.length
-    for (const [type, data, error] of [
-      ['NAPTR', BAD_PATTERN, /a \+ with nothing to repeat/],
-      ['NAPTR', String.raw`1 1 u sip "!a!\\1!" .`, /replacement has .*1, but no such group/],
-      ['SVCB', '1 . alpn=h2 dohpath=/q{?dns', /URI template/],
-      ['EUI48', '\\# 1 00', /6 bytes/],
-      ['NULL', '\\# 0', /at least one byte/],
-      ['KEY', '\\# 5 000003fe00', /algorithm 254 cannot be checked/],
-    ] as const)
-      for (const request of [`POST ${ZONE}/records`, `PATCH ${ZONE}/records/record-1`])
-        t.match(await api(request, { name: 'x', type, data }), { status: 400, json: { error } })
-    if (version === 17) t.equal(gateway.submitsAsked.length, submitCount, 'none entered the log')
-    const good = { name: 'x', type: 'EUI48', data: '\\# 6 020000000001' }
-    t.match(await api(`POST ${ZONE}/records`, good), { status: 201 })
-  })
+t.test('it is neither added nor made by an edit', async t => {
+  const { api, gateway } = await startPlan(t)
+  gateway.apply(zone('corp.example'))
+  gateway.apply(record('x', 'TXT', 'text'))
+  for (const [type, data, error] of [
+    ['NAPTR', BAD_PATTERN, /a \+ with nothing to repeat/],
+    ['NAPTR', String.raw`1 1 u sip "!a!\\1!" .`, /replacement has .*1, but no such group/],
+    ['SVCB', '1 . alpn=h2 dohpath=/q{?dns', /URI template/],
+    ['EUI48', '\\# 1 00', /6 bytes/],
+    ['NULL', '\\# 0', /at least one byte/],
+    ['KEY', '\\# 5 000003fe00', /algorithm 254 cannot be checked/],
+  ] as const)
+    for (const request of [`POST ${ZONE}/records`, `PATCH ${ZONE}/records/record-1`])
+      t.match(await api(request, { name: 'x', type, data }), { status: 400, json: { error } })
+  const good = { name: 'x', type: 'EUI48', data: '\\# 6 020000000001' }
+  t.match(await api(`POST ${ZONE}/records`, good), { status: 201 })
+})
 
 t.test('one that is stored is left out and named, until it is corrected or deleted', async t => {
   const { api, json, gateway, harness } = await startPlan(t, 17)

@@ -230,25 +230,3 @@ t.test('deleting a VLAN spares one that got its number meanwhile', async t => {
   t.equal((await call('DELETE', `ipam/vlans/${id}/`)).status, 404)
   t.match(await listed(netbox, 'ipam/vlans/'), [{ name: 'new' }])
 })
-
-t.test(
-  'a cluster at version 8 takes every list, and finishes a retry after its upgrade',
-  async t => {
-    const { netbox, gateway, call } = await start(t, 8)
-    for (const [path, body] of kinds) {
-      const objects = await netbox.create(path, [body(1), body(2)])
-      t.match((await call('PATCH', path, edited(objects))).json, edited(objects), path)
-      t.equal((await call('DELETE', path, idsOf(objects))).status, 204, path)
-    }
-    const [vrfs, key] = [[{ name: 'a', rd: '1:1' }, { name: 'b' }], { 'idempotency-key': 'key' }]
-    const first = await call('POST', 'ipam/vrfs/', vrfs, key)
-    t.equal((await call('POST', 'ipam/vrfs/', { name: 'c', rd: '1:1' })).status, 400)
-    t.equal(gateway.store.reads.cluster()?.commandVersion, 8, 'no command needed version 9')
-    gateway.apply({
-      type: 'transaction',
-      steps: [{ type: 'vrf.create', name: 'z', description: null }],
-    })
-    t.equal(gateway.store.reads.cluster()?.commandVersion, 9)
-    t.match(await call('POST', 'ipam/vrfs/', vrfs, key), { status: 201, text: first.text })
-  },
-)

@@ -1,6 +1,5 @@
 // Custom fields on every kind of NetBox object, and the settings that limit their values.
 
-import { type Command, commandVersionOf } from '../../../src/ledger/index.js'
 import { t } from '../../support/tap.js'
 import { startNetBox } from './netbox.js'
 
@@ -110,17 +109,4 @@ t.test("NetBox's own fields do not make a required field due", async t => {
     const { json } = await netbox.callNetBoxApi('PATCH', `${path}${id}/`, change)
     t.strictSame(json, { 'custom_fields.rack': ['is required.'] }, path)
   }
-})
-
-t.test('during an upgrade, only the new object types and limits have to wait', async t => {
-  const netbox = await startNetBox(t, {}, 'manager', 9)
-  const both = { name: 'note', object_types: ['ipam.prefix', 'ipam.vlan'] }
-  t.strictSame((await netbox.create(FIELDS, both)).object_types, ['ipam.prefix'])
-  const versions = []
-  for (const body of [{}, { object_types: ['ipam.vlan'] }, { validation_regex: 'a' }]) {
-    const { submitsAsked } = netbox.office.harness.gateway
-    await netbox.create(FIELDS, { name: `field${submitsAsked.length}`, ...body })
-    versions.push(commandVersionOf(submitsAsked.at(-1)?.command as Command))
-  }
-  t.strictSame(versions, [9, 10, 10])
 })

@@ -246,12 +246,3 @@ t.test('the free blocks of a prefix leave out its ranges', async t => {
   t.same(await get(path), [{ family: 4, prefix: '10.4.0.128/25', vrf: null }])
   t.match(await netbox.create(path, { prefix_length: 26 }), { prefix: '10.4.0.128/26' })
 })
-
-t.test('before the upgrade, a range is an unmarked run', async t => {
-  const { netbox, free, isRun } = await startWithPrefix(t, 9)
-  const { id } = await netbox.create(RANGES, ends(10, 19))
-  t.ok(await isRun(id))
-  t.same(await free(`${RANGES}${id}/`, 1), [])
-  t.equal((await netbox.callNetBoxApi('PATCH', `${RANGES}${id}/`, { comments: 'x' })).status, 200)
-  t.equal((await netbox.callNetBoxApi('DELETE', `${RANGES}${id}/`)).status, 204)
-})

@@ -144,16 +144,16 @@ t.test('a bare VLAN number stands for no VLAN, and is not offered', async t => {
 t.test(
   'what a prefix got before the upgrade reads the same; is_pool counts once it is sent again',
   async t => {
-    const netbox = await startNetBox(t, {}, 'manager', 9)
+    const netbox = await startNetBox(t)
     const vlan = (await netbox.create(VLANS, { vid: 10, name: 'web' })).id
-    const created = await netbox.create(PREFIXES, { prefix: '10.8.0.0/29', is_pool: true, vlan })
-    t.match(created, { is_pool: true, vlan: { id: vlan } })
-    const path = `${PREFIXES}${created.id}/`
+    const { id } = await netbox.create(PREFIXES, { prefix: '10.8.0.0/29' })
+    // Release 1.0.0 stored both values as custom fields.
+    const set = { vlanId: 10, customFields: { is_pool: true, vlan } }
+    netbox.office.harness.gateway.apply({ type: 'subnet.update', id, ifRevision: null, set })
+    const path = `${PREFIXES}${id}/`
     const countFree = async () =>
       (await netbox.callNetBoxApi('GET', `${path}available-ips/`)).json.length
-    // This gateway raises the cluster's version with the first command that needs it.
-    await netbox.create('extras/custom-fields/', { name: 'note', object_types: ['ipam.vlan'] })
-    t.strictSame((await netbox.callNetBoxApi('GET', path)).json, created)
+    t.match((await netbox.callNetBoxApi('GET', path)).json, { is_pool: true, vlan: { id: vlan } })
     t.equal(await countFree(), 6)
     t.equal((await netbox.callNetBoxApi('DELETE', `${VLANS}${vlan}/`)).status, 409)
     for (const [is_pool, free] of [

@@ -4,20 +4,17 @@ import { printers, startPlan } from './plan.js'
 
 const lan = { gateway: '10.1.0.1', vlan_id: 10, location: 'Berlin', custom_fields: { floor: 2 } }
 
-for (const version of [8, 10])
-  t.test(`at version ${version}, a network is created whole or not at all`, async t => {
-    const { api, json, gateway } = await startPlan(t, version)
-    const { reads } = gateway.store
-    const { revision } = reads.chainHead()
-    const refused = await api('POST /networks', { cidr: '10.2.0.0/24', ...lan })
-    t.match(refused, { status: 409, json: { error: /10.1.0.1/ } })
-    t.equal(reads.chainHead().revision, revision, 'history has nothing of it')
-    t.match(await json('POST /networks', { cidr: '10.1.0.0/24', ...lan }), { id: 'net-2', ...lan })
-    t.equal(reads.cluster()?.commandVersion, version)
-    if (version === 8) return
-    const router = await json('POST /allocations', { ip: lan.gateway, hostname: 'router' })
-    t.match(router, { network_id: 'net-2', ip: lan.gateway })
-  })
+t.test('a network is created whole or not at all', async t => {
+  const { api, json, gateway } = await startPlan(t)
+  const { reads } = gateway.store
+  const { revision } = reads.chainHead()
+  const refused = await api('POST /networks', { cidr: '10.2.0.0/24', ...lan })
+  t.match(refused, { status: 409, json: { error: /10.1.0.1/ } })
+  t.equal(reads.chainHead().revision, revision, 'history has nothing of it')
+  t.match(await json('POST /networks', { cidr: '10.1.0.0/24', ...lan }), { id: 'net-2', ...lan })
+  const router = await json('POST /allocations', { ip: lan.gateway, hostname: 'router' })
+  t.match(router, { network_id: 'net-2', ip: lan.gateway })
+})
 
 t.test('all_usable hands out the first address', async t => {
   const { json } = await startPlan(t)

@@ -40,7 +40,8 @@ t.test('every code of the catalogue is used', async t => {
     .join()
   t.same(
     Object.keys(templates).filter(code => !source.includes(`'${code}'`)),
-    [],
+    ['row-needs-upgrade'],
+    'only stored previews of earlier releases have this code',
   )
 })
 

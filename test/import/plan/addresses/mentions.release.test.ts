@@ -47,17 +47,13 @@ t.test('a range that is too large to reserve is named', async t => {
   t.match(notes.join(), 'does not protect: 10.1.0.10-10.1.0.250, 10.2.0.1-10.2.9.1. ')
 })
 
-t.test('steps record the origin from version 19, and a single mention wins', async t => {
+t.test('steps record the origin, and a single mention wins', async t => {
   const file = 'Subnet,Notes\n10.1.0.0/24,tills 10.1.0.2-.4 with router 10.1.0.3'
   t.same(originsOf((await start(t)).import(file)), [
     '10.1.0.2 range',
     '10.1.0.3 address',
     '10.1.0.4 range',
   ])
-  t.same(
-    originsOf((await start(t, 18)).import(file)),
-    [2, 3, 4].map(n => `10.1.0.${n} undefined`),
-  )
 })
 
 t.test('columns that hold the same end of every network are named', async t => {

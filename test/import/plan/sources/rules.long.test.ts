@@ -1,7 +1,5 @@
-// What a source owns, changes, marks as missing and removes, as callers of the REST API see it.
-import { SOURCE_VERSION } from '../../../../src/ledger/index.js'
 import { t } from '../../../support/tap.js'
-import { aws, DAY_MS, hosts, PRUNE_NOW, Runner, resultsOf, startRunner } from './runner.js'
+import { DAY_MS, hosts, PRUNE_NOW, Runner, resultsOf, startRunner } from './runner.js'
 
 const WEB = '192.168.0.5,web-1'
 const DB = '192.168.0.6,db-1'
@@ -186,28 +184,3 @@ t.test(
     t.match(await member.upload(hosts(WEB), '', 'admins'), { json: { reason: 'source-not-yours' } })
   },
 )
-
-t.test('under an upgrade hold, a run is refused and an import works as before', async t => {
-  const { runner, gateway } = await startRunner(t, SOURCE_VERSION - 1)
-  t.match(await runner.upload(hosts(WEB)), { json: { reason: 'version-gate' } })
-  const file = aws({ 'vpc-a': ['172.16.0.0/16', '172.16.1.0/24'] })
-  const { summary } = await runner.import(file)
-  t.strictSame(summary, { add: 5, change: 0, same: 0, 'left-out': 0, refused: 0 })
-  t.match((await runner.import(file)).summary, { same: 5 })
-  // The first command of a newer version raises that of the cluster.
-  const newer = {
-    origin: { actor: 'system', clientAddress: null, userAgent: null },
-    principal: null,
-    idempotency: null,
-    timeoutMs: 1000,
-  }
-  gateway.apply(
-    { type: 'vrf.create', name: 'lab', description: null },
-    { ...newer, version: SOURCE_VERSION },
-  )
-  t.match((await runner.import(file)).summary, { same: 2, change: 3 })
-  t.match((await runner.import(file)).summary, { same: 5 })
-  const { json } = await runner.ask('GET networks')
-  const subnet = json.find(({ cidr }: { cidr: string }) => cidr === '172.16.1.0/24')
-  t.equal((await runner.ask(`DELETE networks/${subnet.id}`)).status, 204)
-})
