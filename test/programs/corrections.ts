@@ -8,4 +8,12 @@ export type Correction = {
   readonly reason: string
 }
 
-export const corrections: readonly Correction[] = []
+export const corrections: readonly Correction[] = [
+  {
+    release: '1.6.0',
+    step: /^old on new node: ipam (backup \S+|cluster status) -o csv$/,
+    difference:
+      /^out\.rows\.0\.(restorable: "true" is now ""|last_backup\.checked_at: .* is now null)$/,
+    reason: 'Its CLI cannot test the restore of a backup with command version 21, and says so.',
+  },
+]

@@ -1,4 +1,5 @@
 // VLAN groups at several sites, the link from a prefix to its VLAN, and the filters and lists around them.
+import { network } from '../../ledger/world.js'
 import { t } from '../../support/tap.js'
 import { startNetBox } from './netbox.js'
 
@@ -144,13 +145,16 @@ t.test('a bare VLAN number stands for no VLAN, and is not offered', async t => {
 t.test(
   'what a prefix got before the upgrade reads the same; is_pool counts once it is sent again',
   async t => {
-    const netbox = await startNetBox(t)
+    const netbox = await startNetBox(t, {}, 'manager', 9)
     const vlan = (await netbox.create(VLANS, { vid: 10, name: 'web' })).id
-    const { id } = await netbox.create(PREFIXES, { prefix: '10.8.0.0/29' })
+    const { gateway } = netbox.office.harness
+    gateway.apply(network('10.8.0.0/29'))
     // Release 1.0.0 stored both values as custom fields.
     const set = { vlanId: 10, customFields: { is_pool: true, vlan } }
-    netbox.office.harness.gateway.apply({ type: 'subnet.update', id, ifRevision: null, set })
-    const path = `${PREFIXES}${id}/`
+    gateway.apply({ type: 'subnet.update', id: 1, ifRevision: null, set })
+    // This gateway raises the cluster's version with the first command that needs it.
+    await netbox.create('extras/custom-fields/', { name: 'note', object_types: ['ipam.vlan'] })
+    const path = `${PREFIXES}1/`
     const countFree = async () =>
       (await netbox.callNetBoxApi('GET', `${path}available-ips/`)).json.length
     t.match((await netbox.callNetBoxApi('GET', path)).json, { is_pool: true, vlan: { id: vlan } })
