@@ -1,9 +1,19 @@
 // Nodes exchange reports about their Raft logs and state, and a node stops if it finds a conflict: it has lost writes
 // (`forgot`) or diverged (`another-history`). Tests causes other than a restored disk, and that no alarm is false.
 
-import type { ClusterNode } from '../../support/raft-cluster.js'
+import { type ClusterNode, RaftCluster } from '../../support/raft-cluster.js'
 import { t } from '../../support/tap.js'
 import { clusterOf, conflictsOf, REPORT_WAIT_MS, write } from './clusters.js'
+
+t.test('a healthy cluster raises no alarm, even if a node loses power', async t => {
+  const cluster = await new RaftCluster({ nodeIds: [1, 2, 3] }).start()
+  await cluster.clock.run(2 * REPORT_WAIT_MS)
+  const node = cluster.node(1)
+  node.crash()
+  await node.start()
+  await cluster.clock.run(2 * REPORT_WAIT_MS)
+  t.same(conflictsOf(cluster), {})
+})
 
 t.test('a reconnected link starts with reports, even without a restart', async t => {
   const cluster = await clusterOf(3)

@@ -298,7 +298,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'use-a-member-id-again',
-    caughtBy: 'ledger/features/cluster/members',
+    caughtBy: 'http/cluster/members',
     foundAt: 33,
     module: 'src/ledger/features/cluster/members',
     edits: [
@@ -473,7 +473,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'heed-a-late-release',
-    caughtBy: 'dhcp/protocol/rules',
+    caughtBy: 'dhcp/protocol/declines',
     foundAt: 3,
     foundIn: 'dhcp',
     module: 'src/dhcp/protocol/release-and-decline',
@@ -481,7 +481,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'suspect-who-was-power-cut',
-    caughtBy: 'raft/disk-rollback/put-back',
+    caughtBy: 'raft/disk-rollback/reports',
     foundAt: 1,
     module: 'src/raft/disk-rollback/history-watch',
     edits: [{ find: 'term: core.durableTerm', replace: 'term: core.status().term + 1' }],

@@ -3,7 +3,15 @@
 
 import { COMMAND_ROWS_MAX } from '../../../../src/ledger/index.js'
 import { t } from '../../../support/tap.js'
-import { asActor, asUser, cancel, refusalOf, reservation, reserve } from '../../office.js'
+import {
+  asActor,
+  asUser,
+  cancel,
+  refusalOf,
+  reservation,
+  reserve,
+  reserveCidr,
+} from '../../office.js'
 import {
   allocate,
   deleteNetwork,
@@ -209,4 +217,11 @@ t.test('loading throws on an active reservation whose network is missing', async
   world.result(reserve('10.0.0.1'))
   world.rows.networks.delete(1)
   t.throws(() => world.reopened(), /active reservation 1 lies in no network/)
+})
+
+t.test('a new network counts the whole of a CIDR that was reserved before it', async t => {
+  const world = new World()
+  world.result(reserveCidr('10.0.0.16/28'))
+  world.network('10.0.0.0/24')
+  t.equal(world.figures(1), '254 0 16 238')
 })
