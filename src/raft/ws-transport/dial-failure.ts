@@ -18,8 +18,10 @@ const REASONS = {
   'no-route': 'there is no route to the host',
   'not-raft': 'a program responds there, but it is not a Raft port',
   closed:
-    "the other side closes the connection; check that it is a Raft port, that both nodes or neither use TLS, and that it trusts the caller's certificate",
+    "the other side closes the connection; check that it is a Raft port, that both nodes or neither have TLS certificates, and that it trusts the caller's certificate",
   tls: 'the TLS handshake fails',
+  'tls-blocked':
+    'the node there can encrypt, but the encrypted connection is closed; check for a firewall or proxy that blocks TLS',
   'wrong-secret':
     'the node there has a different cluster secret; compare secret_file on both nodes',
   'wrong-cluster': 'the node there belongs to another cluster',
@@ -50,11 +52,18 @@ export function dialCause(code: Code, detail?: string): DialCause {
   return { code, reason: detail === undefined ? REASONS[code] : `${REASONS[code]} (${detail})` }
 }
 
+/** One side encrypts with the cluster secret, and the other expects a certificate or presents one. */
+export const CERTIFICATE_MISMATCH: DialCause = dialCause(
+  'tls',
+  'check that it is a Raft port, and that both nodes or neither have TLS certificates',
+)
+
 export function causeOfError(error: NodeJS.ErrnoException): DialCause {
   if (error.code === 'EAI_AGAIN') return LOOKUP_TIMEOUT
-  // OpenSSL reports this when it reads plain text in place of a TLS record. A Raft port without TLS just closes.
+  // OpenSSL reports this when it reads plain text in place of a TLS record. An earlier release's Raft port just closes.
   if (/wrong version number|packet length too long/.test(error.message))
     return dialCause('not-raft')
+  if (/alert handshake failure/.test(error.message)) return CERTIFICATE_MISMATCH
   const detail = error.code ?? error.message
   const code = ERROR_PATTERNS.find(([pattern]) => pattern.test(detail))?.[1] ?? 'other'
   return code === 'tls' || code === 'other' ? dialCause(code, detail) : dialCause(code)

@@ -1,10 +1,11 @@
-// Dials one peer once: TCP, TLS where configured, WebSocket, handshake.
+// Dials one peer once: TCP, TLS, WebSocket, handshake.
 import dns from 'node:dns'
 import type { LookupFunction } from 'node:net'
 import { WebSocket } from 'ws'
 import { addressCheckFor } from '../../lib/index.js'
 import type { PeerAddress } from '../ports.js'
 import {
+  CERTIFICATE_MISMATCH,
   causeOfError,
   causeOfRefusal,
   type DialCause,
@@ -16,10 +17,13 @@ import {
   DialerHandshake,
   type HandshakeStep,
   IDENTITY_CHANNEL,
+  offersEncryption,
   refusedByUs,
+  WRONG_SECRET,
 } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
 import { closeGracefully, type LinkContext, secureContextOf } from './link-context.js'
+import { dialerTlsOptions, isWrongKeyError } from './secret-tls.js'
 
 export type DialTarget = PeerAddress & {
   /** What the connection will carry, such as Raft messages. */
@@ -35,7 +39,11 @@ export type DialCallbacks = {
   readonly onFailed: (reason: string, cause: DialCause) => void
 }
 
+type Encryption = 'certificates' | 'secret' | 'none'
+
 /**
+ * Always tries TLS first. A release that cannot encrypt closes such a connection, and is then dialed in plaintext.
+ * Nothing is remembered about a peer, so its upgrade or rollback takes effect with the next dial.
  * @returns a function that cancels the dial without calling either callback
  * @throws SyntaxError if the address is invalid
  */
@@ -44,10 +52,29 @@ export function dialPeer(
   target: DialTarget,
   callbacks: DialCallbacks,
 ): () => void {
-  const { limits, clock, keys, policy } = context
+  if (context.tls !== null) return dialWith('certificates', context, target, callbacks)
+  let cancel = dialWith('secret', context, target, {
+    onOpen: callbacks.onOpen,
+    onFailed: (reason, cause) => {
+      if (cause.code === 'closed') cancel = dialWith('none', context, target, callbacks)
+      else callbacks.onFailed(reason, cause)
+    },
+  })
+  return () => cancel()
+}
+
+function dialWith(
+  encryption: Encryption,
+  context: LinkContext,
+  target: DialTarget,
+  callbacks: DialCallbacks,
+): () => void {
+  const { limits, clock, keys, plaintext } = context
+  const isPlaintext = encryption === 'none'
+  const policy = isPlaintext ? plaintext.policy : context.policy
   const key = keys.main
   let isLookingUp = false
-  const socket = openSocket(context, target, (hostname, options, done) => {
+  const socket = openSocket(encryption, context, target, (hostname, options, done) => {
     isLookingUp = true
     dns.lookup(hostname, options, (error, address, family) => {
       isLookingUp = false
@@ -77,12 +104,21 @@ export function dialPeer(
       channel: target.channel,
     },
   )
+  const onError = (error: Error): void => {
+    const cause = causeOfError(error)
+    if (encryption !== 'secret' || cause.code !== 'tls') fail(error.message, cause)
+    else if (!isWrongKeyError(error)) fail(error.message, CERTIFICATE_MISMATCH)
+    else proceed({ type: 'refused', send: null, refusal: WRONG_SECRET, by: 'them', peer: null })
+  }
   // Never removed, because an 'error' event without a listener would crash the process.
-  socket.on('error', error => fail(error.message, causeOfError(error)))
+  socket.on('error', onError)
   socket.on('close', () => fail('the connection was closed', dialCause('closed')))
   const onMessage = (data: Buffer, isBinary: boolean) => {
     if (isBinary) return fail('a frame came before the handshake was done', dialCause('not-raft'))
     if (settled) return
+    // Whatever has closed the encrypted connection must not make two nodes talk in plaintext that can both encrypt.
+    if (isPlaintext && offersEncryption(data.toString()))
+      return fail('the encrypted connection was closed', dialCause('tls-blocked'))
     // Each of the peer's two messages renews the deadline. With TLS, a dial takes four round trips, and the peer may
     // spend `signOfLifeMs` on checking for a copy. At a round trip of 600 ms, that does not fit into one deadline.
     cancelDeadline()
@@ -96,6 +132,9 @@ export function dialPeer(
   }
   const proceed = (step: HandshakeStep): void => {
     if (step.type === 'done' && !keys.adopt(socket, key)) fail('the secret has changed')
+    const isPlaintextLink = isPlaintext && target.channel !== IDENTITY_CHANNEL
+    if (step.type === 'done' && isPlaintextLink && !plaintext.adopt(socket, step.peer))
+      fail('the upgrade has become final')
     if (settled) return
     if (step.type !== 'refused' && step.send !== null) socket.send(step.send)
     if (step.type === 'done') settle(() => callbacks.onOpen(socket, step.peer))
@@ -110,15 +149,17 @@ export function dialPeer(
 }
 
 function openSocket(
-  { limits, tls }: LinkContext,
+  encryption: Encryption,
+  { limits, tls, keys }: LinkContext,
   target: DialTarget,
   lookup: LookupFunction,
 ): WebSocket {
-  const scheme = tls === null ? 'ws' : 'wss'
+  const scheme = encryption === 'none' ? 'ws' : 'wss'
   // The types of ws have a wrong signature for this option, which it passes on to Node.
   const addressCheck: object = addressCheckFor(target.raftAddress.replace(/:\d+$/, ''))
+  const secretOptions: object = encryption === 'secret' ? dialerTlsOptions(keys.main) : {}
   return new WebSocket(`${scheme}://${target.raftAddress}/`, {
-    ...(tls === null ? {} : { ...secureContextOf(tls), ...addressCheck }),
+    ...(tls === null ? secretOptions : { ...secureContextOf(tls), ...addressCheck }),
     lookup,
     perMessageDeflate: false,
     maxPayload: target.frameBytesMax,

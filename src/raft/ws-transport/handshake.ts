@@ -1,6 +1,6 @@
 // The mutual handshake as two state machines over text frames, without sockets so that forgeries are easy to test.
 //
-//   acceptor  challenge  versions, nonce
+//   acceptor  challenge  versions, nonce, whether it can encrypt
 //   dialer    hello      versions, nonce, expected node id, channel, identity; proof
 //   acceptor  answer     identity, refusal or null; proof
 //   dialer    ready, or a refusal
@@ -60,6 +60,8 @@ export type HandshakeContext = {
   readonly key: Uint8Array
   /** An acceptor takes this one too, and then answers with it. */
   readonly alsoKey?: Uint8Array | undefined
+  /** An acceptor says so in its challenge. The proofs cover that, so nobody on the path can remove it unnoticed. */
+  readonly canEncrypt?: boolean
   readonly policy: PeerPolicy
 }
 
@@ -129,12 +131,7 @@ export class DialerHandshake implements Handshake {
 
 export class AcceptorHandshake implements Handshake {
   /** The first frame, which the acceptor sends as soon as the connection is established. */
-  readonly challenge = JSON.stringify({
-    type: 'challenge',
-    lowest: PROTOCOL_LOWEST,
-    highest: PROTOCOL_HIGHEST,
-    nonce: makeNonce(),
-  })
+  readonly challenge: string
   readonly #context: HandshakeContext
   /** The one with which the dialer has proved itself. */
   #key: Uint8Array
@@ -143,6 +140,13 @@ export class AcceptorHandshake implements Handshake {
   constructor(context: HandshakeContext) {
     this.#context = context
     this.#key = context.key
+    this.challenge = JSON.stringify({
+      type: 'challenge',
+      lowest: PROTOCOL_LOWEST,
+      highest: PROTOCOL_HIGHEST,
+      nonce: makeNonce(),
+      canEncrypt: context.canEncrypt,
+    })
   }
 
   get key(): Uint8Array {
@@ -194,6 +198,11 @@ export class AcceptorHandshake implements Handshake {
   }
 }
 
+/** Whether the frame is the challenge of an acceptor that can encrypt. */
+export function offersEncryption(text: string): boolean {
+  return parse(text)?.canEncrypt === true
+}
+
 /**
  * Parses a connected peer's identity update, which must keep its node id and the UUID of its data directory.
  * @returns null if it is invalid
@@ -236,7 +245,7 @@ function wrongNode(expected: NodeId, actual: NodeId): PeerRefusal {
   )
 }
 
-const WRONG_SECRET = peerRefusal(
+export const WRONG_SECRET = peerRefusal(
   'wrong-secret',
   'the other node does not know this cluster’s secret; compare secret_file on both nodes. A node that was off while the secret changed needs the file of a member, and a restart',
 )
@@ -272,6 +281,7 @@ const CODES: Readonly<Record<PeerRefusalCode, true>> = {
   removed: true,
   'other-data': true,
   'program-too-old': true,
+  plaintext: true,
   copy: true,
 }
 

@@ -23,6 +23,10 @@ export class LinkKeys {
     return this.#also
   }
 
+  get accepted(): readonly Uint8Array[] {
+    return this.#also === undefined ? [this.#main] : [this.#main, this.#also]
+  }
+
   /** Closes the connections that were proved with a secret which is no longer accepted. */
   use({ secret, also }: LinkSecrets): void {
     this.#main = deriveLinkKey(secret)
@@ -31,7 +35,7 @@ export class LinkKeys {
   }
 
   accepts(key: Uint8Array): boolean {
-    return [this.#main, this.#also].some(own => own !== undefined && Buffer.compare(own, key) === 0)
+    return this.accepted.some(own => Buffer.compare(own, key) === 0)
   }
 
   /** Call it when a handshake is done. @returns false if the secrets have changed since it began */

@@ -32,10 +32,18 @@ export class LinkMonitor {
   readonly #silentIntervals = { outgoing: 0, incoming: 0 }
   #roundTripsMs: readonly number[] = []
   #failure: DialFailure | null = null
+  #outdated: DialFailure | null = null
 
   onHeard(direction: Direction): void {
     this.#silentIntervals[direction] = 0
-    if (direction === 'outgoing') this.#failure = null
+    if (direction === 'incoming') return
+    this.#failure = null
+    this.#outdated = null
+  }
+
+  /** A newcomer that is refused for its release exits. The refusal then says more than its closed port does. */
+  onRefusedAsOutdated(failure: DialFailure): void {
+    this.#outdated = failure
   }
 
   onDialFailed(failure: DialFailure): void {
@@ -69,12 +77,14 @@ export class LinkMonitor {
     const isMeasured = outgoing === 'up' && this.#roundTripsMs.length > 0
     // A busy process answers a ping late, so the shortest recent sample describes the network best.
     const roundTripMs = isMeasured ? Math.min(...this.#roundTripsMs) : null
+    const isPortClosed = this.#failure?.code === 'refused'
+    const failure = isPortClosed ? (this.#outdated ?? this.#failure) : this.#failure
     return {
       nodeId,
       outgoing,
       incoming: stateOf('incoming'),
       roundTripMs,
-      ...(this.#failure !== null && { failure: this.#failure }),
+      ...(failure !== null && { failure }),
     }
   }
 }

@@ -1,18 +1,20 @@
 // Accepts peer connections and runs the handshake, limiting unauthenticated ones by count, time and bytes.
 // The counter `unauthenticatedClosed` counts those that were closed for exceeding a limit or failing TLS.
-import { createServer, type Server } from 'node:http'
-import { createServer as createTlsServer } from 'node:https'
-import type { AddressInfo, Socket } from 'node:net'
-import { Server as TlsServer } from 'node:tls'
+import { createServer as createHttpServer, type Server as HttpServer } from 'node:http'
+import { createServer as createHttpsServer } from 'node:https'
+import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
+import { TLSSocket, type TlsOptions, Server as TlsServer } from 'node:tls'
 import { type WebSocket, WebSocketServer } from 'ws'
 import {
   AcceptorHandshake,
   type Channel,
   type HandshakeStep,
   IDENTITY_CHANNEL,
+  WRONG_SECRET,
 } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
-import { closeGracefully, type LinkContext, secureContextOf } from './link-context.js'
+import { closeGracefully, type LinkContext, type PeerTls, secureContextOf } from './link-context.js'
+import { acceptorTlsOptions, isWrongKeyError } from './secret-tls.js'
 
 /** `port` 0 lets the system choose; `PeerListener.addresses` tells which. */
 export type ListenAddress = { readonly host: string; readonly port: number }
@@ -27,7 +29,12 @@ export type OnAuthenticated = (
 
 /** The answer to plain HTTP. */
 export const PEER_PORT_TEXT = 'This is a peer port of ipam.\n'
-const HEADER_BYTES_MAX = 8 * 1024
+const HTTP_OPTIONS = { maxHeaderSize: 8 * 1024, noDelay: true }
+/** The first byte of every TLS connection (RFC 8446, section 5.1). No HTTP request begins with it. */
+const TLS_HANDSHAKE_RECORD = 22
+
+/** Node keeps the TCP socket of a TLS socket in this field. */
+type Wrapping = { readonly _parent?: Socket }
 
 export class PeerListener {
   readonly #context: LinkContext
@@ -87,37 +94,9 @@ export class PeerListener {
 
   async #listen({ host, port }: ListenAddress): Promise<void> {
     const { limits, log, tls } = this.#context
-    const options = { maxHeaderSize: HEADER_BYTES_MAX, noDelay: true }
-    const server =
-      tls === null
-        ? createServer(options)
-        : createTlsServer({
-            ...options,
-            ...secureContextOf(tls),
-            requestCert: true,
-            rejectUnauthorized: true,
-            handshakeTimeout: limits.handshakeMs,
-          })
+    const server = tls === null ? this.#createSecretServer() : this.#createCertificateServer(tls)
     server.maxConnections = limits.acceptedMax
     server.on('connection', (socket: Socket) => this.#track(socket))
-    server.on(tls === null ? 'connection' : 'secureConnection', (socket: Socket) =>
-      this.#admit(socket),
-    )
-    server.on('tlsClientError', (error, socket: { readonly _parent?: Socket }) => {
-      this.#context.counters.unauthenticatedClosed += 1
-      // Whoever has sent nothing has only tried the port, as `ipam cluster join` does. A refused certificate gives the
-      // same error, and only the TCP socket counts the bytes of a handshake.
-      if (socket._parent?.bytesRead !== 0) this.#context.refusals.tlsFailed(error.message)
-    })
-    server.on('clientError', (_, socket) => socket.destroy())
-    server.on('request', (_, response) => {
-      response.writeHead(426, { connection: 'close' }).end(PEER_PORT_TEXT)
-    })
-    server.on('upgrade', (request, socket, head) => {
-      this.#upgrader.handleUpgrade(request, socket, head, ws =>
-        this.#handshake(ws, socket as Socket),
-      )
-    })
     await new Promise<void>((resolve, reject) => {
       server.once('error', reject)
       server.listen(port, host, () => {
@@ -127,6 +106,69 @@ export class PeerListener {
       })
     })
     this.#servers.push(server)
+  }
+
+  #createCertificateServer(tls: PeerTls): Server {
+    const options = { ...secureContextOf(tls), requestCert: true, rejectUnauthorized: true }
+    return this.#createTlsServer(options).on('tlsClientError', (error, socket) => {
+      this.#context.counters.unauthenticatedClosed += 1
+      // Whoever has sent nothing has only tried the port, as `ipam cluster join` does. A refused certificate gives the
+      // same error, and only the TCP socket counts the bytes of a handshake.
+      if ((socket as Wrapping)._parent?.bytesRead !== 0)
+        this.#context.refusals.tlsFailed(error.message)
+    })
+  }
+
+  /** Takes both TLS and plaintext on one port, and tells them apart by the first byte. */
+  #createSecretServer(): Server {
+    const { keys, counters, refusals } = this.#context
+    const options = acceptorTlsOptions(keys, ({ remoteAddress: peer = 'unknown' }) => {
+      counters.handshakesRefused += 1
+      refusals.report({ refusal: WRONG_SECRET, by: 'us', direction: 'accepted', peer })
+    })
+    const encrypted = this.#createTlsServer(options)
+    encrypted.on('tlsClientError', (error: NodeJS.ErrnoException) => {
+      // A wrong secret has been reported, and a connection that exceeded a limit has been counted.
+      const hasEndedEarly =
+        error.code === 'ECONNRESET' || error.code === 'ERR_TLS_HANDSHAKE_TIMEOUT'
+      if (isWrongKeyError(error) || hasEndedEarly) return
+      counters.unauthenticatedClosed += 1
+      refusals.tlsFailed(error.message)
+    })
+    const plain = this.#serveUpgrades(createHttpServer(HTTP_OPTIONS))
+    return createServer({ noDelay: true }, socket => {
+      this.#admit(socket)
+      socket.once('data', (chunk: Buffer) => {
+        socket.pause().unshift(chunk)
+        if (chunk[0] === TLS_HANDSHAKE_RECORD) return void encrypted.emit('connection', socket)
+        plain.emit('connection', socket)
+        socket.resume()
+      })
+    })
+  }
+
+  #createTlsServer(options: TlsOptions): HttpServer {
+    const handshakeTimeout = this.#context.limits.handshakeMs
+    const server = createHttpsServer({ ...HTTP_OPTIONS, ...options, handshakeTimeout })
+    server.on('secureConnection', (socket: TLSSocket & Wrapping) => {
+      // The TLS socket takes the place of its TCP socket, with a new timeout for our own handshake.
+      if (socket._parent !== undefined) this.#forgetUnauthenticated(socket._parent)
+      this.#admit(socket)
+    })
+    return this.#serveUpgrades(server)
+  }
+
+  #serveUpgrades(server: HttpServer): HttpServer {
+    server.on('clientError', (_, socket) => socket.destroy())
+    server.on('request', (_, response) => {
+      response.writeHead(426, { connection: 'close' }).end(PEER_PORT_TEXT)
+    })
+    server.on('upgrade', (request, socket, head) => {
+      this.#upgrader.handleUpgrade(request, socket, head, ws =>
+        this.#handshake(ws, socket as Socket),
+      )
+    })
+    return server
   }
 
   /** Remembers the connection, so that closing the listener ends it. */
@@ -161,7 +203,7 @@ export class PeerListener {
   }
 
   #handshake(ws: WebSocket, socket: Socket): void {
-    const { limits, counters, keys, policy } = this.#context
+    const { limits, counters, keys, policy, plaintext } = this.#context
     let bytesLeft = limits.handshakeBytesMax
     const countBytes = (chunk: Buffer) => {
       bytesLeft -= chunk.byteLength
@@ -172,7 +214,13 @@ export class PeerListener {
     socket.on('data', countBytes)
     // Never removed: an unhandled 'error' would crash the process. The 'close' event that follows does the cleanup.
     ws.on('error', error => this.#onError(error, socket))
-    const handshake = new AcceptorHandshake({ key: keys.main, alsoKey: keys.also, policy })
+    const isPlaintext = !(socket instanceof TLSSocket)
+    const handshake = new AcceptorHandshake({
+      key: keys.main,
+      alsoKey: keys.also,
+      canEncrypt: true,
+      policy: isPlaintext ? plaintext.policy : policy,
+    })
     const onMessage = (data: Buffer, isBinary: boolean) => {
       const step = handshake.receive(isBinary ? '' : data.toString())
       const welcome = step.type === 'continue' ? step.welcome : undefined
@@ -190,7 +238,9 @@ export class PeerListener {
       bytesLeft = Number.POSITIVE_INFINITY
       socket.off('data', countBytes)
       this.#forgetUnauthenticated(socket)
-      if (keys.adopt(ws, handshake.key)) this.#onAuthenticated(ws, step.peer, step.channel, socket)
+      const isAllowed = !isPlaintext || plaintext.adopt(ws, step.peer)
+      if (isAllowed && keys.adopt(ws, handshake.key))
+        this.#onAuthenticated(ws, step.peer, step.channel, socket)
       else ws.terminate()
     }
     ws.on('message', onMessage)

@@ -11,6 +11,7 @@ import { FRAME_ITEMS_MAX } from './limits.js'
 import { answersPing, closeGracefully, type LinkContext } from './link-context.js'
 import { LinkMonitor } from './link-monitor.js'
 import { encodeMessage } from './message-codec.js'
+import type { PeerPolicy } from './peer-policy.js'
 import type { PeerTraffic } from './peer-traffic.js'
 
 export const MESSAGES_CHANNEL = 'messages'
@@ -291,6 +292,21 @@ export class OutgoingLink {
     this.#traffic.framesSent += 1
     this.#traffic.bytesSent += frame.byteLength
   }
+}
+
+/** Extends a policy, so that a link's status tells when its peer was refused as outdated, whichever side dialed. */
+export function notingOutdated(
+  policy: PeerPolicy,
+  linkTo: (nodeId: number) => OutgoingLink | undefined,
+): PeerPolicy {
+  const onRefused: PeerPolicy['onRefused'] = (peer, refusal, by, calledAs) => {
+    const { code, message: reason } = refusal
+    const link = linkTo(peer.nodeId)
+    if (by === 'us' && code === 'program-too-old')
+      link?.monitor.onRefusedAsOutdated({ code, reason, address: link.recordedAddress })
+    policy.onRefused(peer, refusal, by, calledAs)
+  }
+  return { ...policy, onRefused }
 }
 
 /** An upper bound on the encoded size, computed without encoding the message. */

@@ -17,6 +17,8 @@ export type PeerRefusalCode =
   // The node id is a member's, but the data directory is not the one that member had.
   | 'other-data'
   | 'program-too-old'
+  // The connection is unencrypted, although the peer's program should be able to encrypt.
+  | 'plaintext'
   // Another process with the same id and data directory is the member.
   | 'copy'
 

@@ -17,15 +17,16 @@ import type { LinkContext, PeerTls } from './link-context.js'
 import { LinkKeys, type LinkSecrets } from './link-keys.js'
 import type { PeerLinkHealth } from './link-monitor.js'
 import { type ListenAddress, PeerListener } from './listener.js'
-import { MESSAGES_CHANNEL, OutgoingLink } from './outgoing-link.js'
+import { MESSAGES_CHANNEL, notingOutdated, OutgoingLink } from './outgoing-link.js'
 import type { PeerPolicy } from './peer-policy.js'
 import { newTraffic, type PeerTraffic } from './peer-traffic.js'
+import { PlaintextLinks } from './plaintext-links.js'
 import { RefusalLog } from './refusal-log.js'
 
 export type WsTransportOptions = LinkSecrets & {
   readonly nodeId: NodeId
   readonly listen: readonly ListenAddress[]
-  /** Without TLS the link is neither encrypted nor protected against an on-path attacker. */
+  /** Without certificates, the links are encrypted with a key that is derived from the secret. */
   readonly tls?: PeerTls
   readonly limits?: Partial<LinkLimits>
 }
@@ -76,10 +77,12 @@ export class WsTransport implements Transport {
     const copies = this.#createCopyGuard(dependencies.clock, limits)
     this.#context = {
       ...dependencies,
+      policy: notingOutdated(dependencies.policy, nodeId => this.#peers.get(nodeId)?.link),
       copies,
       limits,
       keys: new LinkKeys(options),
       tls: options.tls ?? null,
+      plaintext: new PlaintextLinks(dependencies.policy),
       counters: newCounters(),
       refusals: new RefusalLog(limits, dependencies),
     }
@@ -204,6 +207,7 @@ export class WsTransport implements Transport {
   announce(): void {
     const identity = this.#context.policy.self()
     for (const link of [...this.#incoming.values()]) link.recheckPeer()
+    this.#context.plaintext.recheck()
     for (const { link } of this.#peers.values()) link.announce(identity)
   }
 

@@ -15,6 +15,11 @@ export function connectionErrorOf(
   reports: readonly MemberReport[],
   leaderId: number | undefined,
 ): ConnectionError | null {
+  // An outdated newcomer exits at the first refusal, so only the node that refused it knows the cause.
+  const outdated = reports
+    .map(caller => connectionErrorFrom(caller, nodeId))
+    .find(error => error?.code === 'program-too-old')
+  if (outdated) return outdated
   const leader = reports.find(report => report.nodeId === leaderId)
   const callers = leader?.facts?.links === undefined ? reports : [leader]
   return callers.flatMap(caller => connectionErrorFrom(caller, nodeId) ?? [])[0] ?? null

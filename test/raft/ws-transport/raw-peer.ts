@@ -1,4 +1,5 @@
-// Peers on a bare WebSocket that complete the handshake, so that a test can then make them misbehave.
+// Peers on a bare, unencrypted WebSocket that complete the handshake, so that a test can then make them misbehave.
+import { createServer } from 'node:http'
 import type { Test } from 'tap'
 import { WebSocket, WebSocketServer } from 'ws'
 import {
@@ -6,14 +7,15 @@ import {
   DialerHandshake,
   type Handshake,
 } from '../../../src/raft/ws-transport/handshake.js'
+import type { NodeIdentity } from '../../../src/raft/ws-transport/identity.js'
 import type { PeerPolicy } from '../../../src/raft/ws-transport/peer-policy.js'
 import { deriveLinkKey } from '../../../src/raft/ws-transport/proof.js'
 import { HOST, identityOf, SECRET, type TestNode } from './link-support.js'
 
 /** What a handshake needs: the shared key, and a policy that accepts every peer (`checkPeer` finds no objection). */
-function contextOf(nodeId: number) {
+function contextOf(nodeId: number, identity: Partial<NodeIdentity>) {
   const policy: PeerPolicy = {
-    self: () => identityOf(nodeId),
+    self: () => identityOf(nodeId, identity),
     checkPeer: () => null,
     onAccepted: () => {},
     onRefused: () => {},
@@ -37,11 +39,16 @@ function runHandshake(socket: WebSocket, handshake: Handshake): Promise<void> {
 }
 
 /** Dials `node` as node `nodeId` and returns the authenticated socket. */
-export async function dialRaw(t: Test, node: TestNode, nodeId: number): Promise<WebSocket> {
+export async function dialRaw(
+  t: Test,
+  node: TestNode,
+  nodeId: number,
+  identity: Partial<NodeIdentity> = {},
+): Promise<WebSocket> {
   const socket = new WebSocket(`ws://${HOST}:${node.port()}/`, { perMessageDeflate: false })
   t.teardown(() => socket.terminate())
   const target = { expected: node.nodeId, channel: 'messages' }
-  await runHandshake(socket, new DialerHandshake(contextOf(nodeId), target))
+  await runHandshake(socket, new DialerHandshake(contextOf(nodeId, identity), target))
   return socket
 }
 
@@ -50,14 +57,17 @@ export async function listenRaw(
   t: Test,
   nodeId: number,
   onPeer: (socket: WebSocket) => void,
+  identity: Partial<NodeIdentity> = {},
 ): Promise<number> {
-  const server = new WebSocketServer({ host: HOST, port: 0, perMessageDeflate: false })
+  // Like the previous release, it closes a connection that begins with TLS.
+  const http = createServer().on('clientError', (_, socket) => socket.destroy())
+  const server = new WebSocketServer({ server: http.listen(0, HOST), perMessageDeflate: false })
   t.teardown(() => {
     for (const client of server.clients) client.terminate()
-    server.close()
+    http.close()
   })
   server.on('connection', socket => {
-    const handshake = new AcceptorHandshake(contextOf(nodeId))
+    const handshake = new AcceptorHandshake(contextOf(nodeId, identity))
     socket.send(handshake.challenge)
     runHandshake(socket, handshake).then(
       () => onPeer(socket),

@@ -76,7 +76,7 @@ t.test('a TLS connection that sends nothing is closed after the handshake timeou
   )
 })
 
-t.test('without TLS, nodes that share the secret connect', async t => {
+t.test('without certificates, nodes that share the secret connect', async t => {
   const [one, two] = await startPair(t)
   t.ok(isConnected(one, 2) && isConnected(two, 1))
 })
@@ -117,6 +117,7 @@ t.test('a failed dial says what is wrong with TLS', async t => {
   const plain = await startNode(t, { nodeId: 3 })
   t.match(await dialFailureAt(one, foreign.port()), { code: /^tls$/, reason: /CERT|VERIFY/ })
   t.match(await dialFailureAt(one, distrustful.port()), { reason: /TLS/ })
-  t.has(await dialFailureAt(one, plain.port()), { code: 'closed' })
-  t.has(await dialFailureAt(plain, foreign.port()), { code: 'closed' })
+  const mismatch = { code: /^tls$/, reason: /both nodes or neither have TLS certificates/ }
+  t.match(await dialFailureAt(one, plain.port()), mismatch)
+  t.match(await dialFailureAt(plain, foreign.port()), mismatch)
 })
