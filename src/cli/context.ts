@@ -14,6 +14,7 @@ import {
 import { renewMembers } from './connection/known-members.js'
 import type { LocalNode } from './connection/local-node.js'
 import { type Profile, pickProfile, readProfiles } from './connection/profiles.js'
+import type { SavedLogin } from './connection/sign-in-advice.js'
 import { UsageError } from './errors.js'
 import {
   type ColumnChoice,
@@ -43,7 +44,7 @@ export type ProcessIo = {
   /** The member on this machine; `runProgram` looks for it. */
   readonly localNode?: LocalNode | null
   /** Told of the command's client, so that `runProgram` can explain a refusal. */
-  readonly onClient?: (client: Client, hasToken: boolean) => void
+  readonly onClient?: (client: Client, hasToken: boolean, login: SavedLogin | null) => void
 }
 
 type ClientFlags = ConnectionFlags & {
@@ -159,7 +160,13 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
       if (note !== '') io.stderr(note)
     },
   }
-  io.onClient?.(client, hasToken)
+  const usesLogin =
+    profile === undefined &&
+    chosen?.token_id != null &&
+    token === chosen.token &&
+    tokenFile === null
+  const login = usesLogin ? { profile: flags.profile ?? null, user: chosen.user } : null
+  io.onClient?.(client, hasToken, login)
   return { client, output, warn, ...where }
 }
 

@@ -11,6 +11,7 @@ import {
 } from './command-entries.js'
 import { confinementNote, seemsMissing } from './confinement.js'
 import { findLocalNode } from './connection/local-node.js'
+import { type SavedLogin, signInAdvice } from './connection/sign-in-advice.js'
 import { type ProcessIo, SHARED_GROUP, VALUE_FLAGS, withClientOptions } from './context.js'
 import { describeProgram } from './describe-program.js'
 import {
@@ -73,7 +74,9 @@ export async function runProgram(
 ): Promise<number> {
   let client: Client | undefined
   let isSignedIn = false
-  const onClient = (made: Client, hasToken: boolean): void => {
+  let login: SavedLogin | null = null
+  const onClient = (made: Client, hasToken: boolean, saved: SavedLogin | null): void => {
+    login = saved
     client = made
     isSignedIn = hasToken
   }
@@ -89,7 +92,7 @@ export async function runProgram(
     await root.parseAsync(args, { from: 'user' })
     return exitCodes.done
   } catch (error) {
-    const exitCode = reportError(error, io)
+    const exitCode = reportError(error, io, login)
     if (client !== undefined && isSignedIn && seemsMissing(error))
       io.stderr(await confinementNote(client))
     if (client !== undefined && isUnknownRequest(error)) io.stderr(await olderServerNote(client))
@@ -167,7 +170,8 @@ function invokedEntries({ entries }: Program, args: readonly string[]): CommandE
   )
 }
 
-function reportError(error: unknown, { stderr, isTerminal, environment }: ProcessIo): number {
+function reportError(error: unknown, io: ProcessIo, login: SavedLogin | null): number {
+  const { stderr, isTerminal, environment } = io
   if (error instanceof CommanderError)
     return error.exitCode === 0 ? exitCodes.done : exitCodes.usage
   if (error instanceof InterruptedError) return exitCodes.interrupted
@@ -175,7 +179,7 @@ function reportError(error: unknown, { stderr, isTerminal, environment }: Proces
   stderr(`${inErrorColor('error:')} ${nameSystemErrors((error as Error).message)}\n`)
   if (error instanceof CommandError) return error.exitCode
   if (error instanceof RefusedError && error.status === 401 && error.path !== '/api/auth/login')
-    stderr('sign in with: ipam login\n')
+    stderr(signInAdvice(error, login, io))
   return error instanceof UnreachableError ? exitCodes.unreachable : exitCodes.refused
 }
 

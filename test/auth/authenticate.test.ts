@@ -52,6 +52,7 @@ function apiToken(overrides: Partial<ApiToken> = {}): ApiToken {
     createdMs: NOW_MS,
     revision: 1,
     narrowing: null,
+    isLogin: false,
     ...overrides,
   }
 }

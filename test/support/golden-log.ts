@@ -122,7 +122,7 @@ const laterFields = new Set([
 function asRecorded(this: object, name: string, value: unknown): unknown {
   if (value === null && laterFields.has(name)) return undefined
   if (
-    ['allUsable', 'isService', 'discovered', 'hasAuthorization'].includes(name) &&
+    ['allUsable', 'isService', 'discovered', 'hasAuthorization', 'isLogin'].includes(name) &&
     value === false
   )
     return undefined

@@ -42,6 +42,7 @@ export function apiTokenRow(overrides: Partial<ApiToken> = {}): ApiToken {
     createdMs: 1000,
     revision: 8,
     narrowing: null,
+    isLogin: false,
     ...overrides,
   }
 }

@@ -26,6 +26,7 @@ import { importEdits } from './golden-chapters/import-edits.js'
 import { invitations } from './golden-chapters/invitations.js'
 import { keptAddresses, mentionOrigins } from './golden-chapters/kept-addresses.js'
 import { largeChanges } from './golden-chapters/large-changes.js'
+import { earlierLoginTokens, loginTokens } from './golden-chapters/login-tokens.js'
 import { lostNames } from './golden-chapters/lost-names.js'
 import { movedSites, moves, natUndo, settingsLeft } from './golden-chapters/moves.js'
 import { nameSources } from './golden-chapters/name-sources.js'
@@ -70,7 +71,9 @@ function record(): readonly ApplyEntry[] {
   script.run(upgrade, { version: 19 })
   siteRenames(script)
   definedNames(script, 19)
+  const earlierLogins = earlierLoginTokens(script)
   script.run(upgrade, { version: 21 })
+  loginTokens(script, earlierLogins)
   // Chapters of earlier logs, run again under this version's rules.
   ranges(script)
   outsideNetworks(script)

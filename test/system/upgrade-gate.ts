@@ -1,5 +1,6 @@
 // The writes that a command version changes: they wait or keep the old rule while a node is older, and work once none is.
 import type { Test } from 'tap'
+import { loginTokens } from './upgrade-login-tokens.js'
 import type { Site } from './upgrade-plan.js'
 
 export type NewWrite = {
@@ -22,7 +23,7 @@ const HELD = {
  * Each entry prepares writes that the unreleased command version changes. It is given a cluster of the previous release,
  * after `fillFeatures`. Empty the list after a release.
  */
-export const NEW_WRITES: readonly ((site: Site) => Promise<NewWrite[]>)[] = []
+export const NEW_WRITES: readonly ((site: Site) => Promise<NewWrite[]>)[] = [loginTokens]
 
 export async function newWritesOf(site: Site): Promise<NewWrite[]> {
   const writes: NewWrite[] = []

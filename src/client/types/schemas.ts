@@ -2273,6 +2273,7 @@ export type MadeToken = {
   readonly created_at: string
   readonly scopes: ReadonlyArray<Scope>
   readonly level: 'view' | 'allocate' | 'manage' | null
+  readonly is_login: boolean
   readonly warnings?: ReadonlyArray<Warning> | undefined
 }
 
@@ -4270,6 +4271,7 @@ export type Token = {
   readonly created_at: string
   readonly scopes: ReadonlyArray<Scope>
   readonly level: 'view' | 'allocate' | 'manage' | null
+  readonly is_login: boolean
 }
 
 export type Transaction = {

@@ -1,5 +1,10 @@
 // Raises the cluster's command version when the first command of a newer version succeeds.
-import { PROMISE_VERSION, RESTORE_VERSION } from '../declarations/command-versions.js'
+import {
+  LOGIN_TOKEN_VERSION,
+  PROMISE_VERSION,
+  RESTORE_VERSION,
+} from '../declarations/command-versions.js'
+import { adoptEarlierLoginTokens } from './access/login-tokens.js'
 import { recordEarlierRenames } from './catalogue/site-changes.js'
 import type { CommandContext } from './command-context.js'
 import type { Decision } from './decision.js'
@@ -36,6 +41,8 @@ function raiseVersion(context: CommandContext, version: number): void {
   const before = cluster?.commandVersion ?? 1
   if (cluster === null || version <= before) return
   if (version >= RESTORE_VERSION && before < RESTORE_VERSION) recordEarlierRenames(context)
+  if (version >= LOGIN_TOKEN_VERSION && before < LOGIN_TOKEN_VERSION)
+    adoptEarlierLoginTokens(context)
   const startsMailTls = version >= MAIL_TLS_VERSION && before < MAIL_TLS_VERSION
   const since = startsMailTls ? { mailTlsSince: revision } : {}
   // Rows that were set aside because a rule failed on them are tried again, as the new version may fix that rule.

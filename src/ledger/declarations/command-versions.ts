@@ -236,3 +236,6 @@ export const MOVE_QUOTA_VERSION = 20
 
 /** From this version, an import can have a source that owns what it creates, and a reservation can be a cloud's. */
 export const SOURCE_VERSION = 20
+
+/** From this version, a token of `ipam login` is marked as such, and ends with its user's sessions. */
+export const LOGIN_TOKEN_VERSION = 21

@@ -39,6 +39,7 @@ import { zoneKeys0017 } from './0017-zone-keys.js'
 import { siteChanges0018 } from './0018-site-changes.js'
 import { sources0018 } from './0018-sources.js'
 import { webhooks0018 } from './0018-webhooks.js'
+import { loginTokens0019, loginTokens0019Reverse } from './0019-login-tokens.js'
 import type { Reverse } from './reverse.js'
 
 /** Step n migrates from schema n to n + 1. A released step must never change. */
@@ -61,6 +62,7 @@ const steps: readonly string[] = [
   `${troubles0016}${recordData0016}${keys0016}${leases0016}${otherMacs0016}${hostServers0016}`,
   zoneKeys0017,
   `${siteChanges0018}${webhooks0018}${sources0018}`,
+  loginTokens0019,
 ]
 
 export const SCHEMA_VERSION = steps.length
@@ -69,7 +71,9 @@ export const SCHEMA_VERSION = steps.length
  * The reverse migrations of each schema that is newer than the previous release's, in the order in which they run.
  * Every new schema needs an entry.
  */
-const reverses: Readonly<Record<number, readonly Reverse[]>> = {}
+const reverses: Readonly<Record<number, readonly Reverse[]>> = {
+  19: [loginTokens0019Reverse],
+}
 
 /**
  * @param schema the target version; only tests pass an older one

@@ -97,7 +97,7 @@ export const clusterGenerators = {
     hint: 'ipam_1',
     addresses: draw.list(0, 1, () => draw.cidr()),
     ttlMs: draw.ttlMs(),
-    ...draw.some({ expiresMs: draw.nowMs + HOUR_MS, narrowing: narrowing(draw) }),
+    ...draw.some({ expiresMs: draw.nowMs + HOUR_MS, narrowing: narrowing(draw), isLogin: true }),
   }),
   'api-token.revoke': draw => ({ id: draw.id(draw.reads.rows.apiTokens.all()) }),
   'access-token.revoke': draw => ({ tokenId: draw.name(), expiresMs: draw.nowMs + HOUR_MS }),

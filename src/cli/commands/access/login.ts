@@ -1,9 +1,7 @@
 // ipam login, logout, profile: saves a server and its token for later commands.
 
-import { hostname } from 'node:os'
 import { Command, Option } from 'commander'
 import type { Client } from '../../../client/index.js'
-import { timeInDays } from '../../cluster-time.js'
 import { trustedCa } from '../../connection/connection.js'
 import { learnMembers } from '../../connection/known-members.js'
 import { promptLine } from '../../connection/password.js'
@@ -25,8 +23,8 @@ import { UsageError } from '../../errors.js'
 import { named } from '../../named-argument.js'
 import { type Column, show, showList } from '../../output/output.js'
 import { wholeNumber } from '../../parse.js'
-import { awaitBrowserLogin } from './browser-login.js'
-import { createToken, listTokens, revokeToken, signIn } from './tokens-api.js'
+import { awaitBrowserLogin, confirmOwnLogin } from './login-token.js'
+import { listTokens, revokeToken, signIn } from './tokens-api.js'
 
 const DEFAULT_NAME = 'default'
 const DEFAULT_TOKEN_DAYS = 90
@@ -93,15 +91,14 @@ async function byPassword(client: Client, options: Attempt): Promise<Credentials
   const { oldProfile, io, days } = options
   const user = options.user ?? (await promptLine(io, 'User name', oldProfile?.user ?? 'admin'))
   const signedIn = await signIn(client, user, io)
-  const { token, token_id } = await createToken(signedIn, {
-    description: `ipam login on ${hostname()}`.slice(0, 200),
-    expires_at: await timeInDays(signedIn, days),
-  })
-  return { token, token_id, user }
+  return credentialsOf(client, await confirmOwnLogin(signedIn, days))
 }
 
 async function byBrowser(client: Client, { days, io }: Attempt): Promise<Credentials> {
-  const token = await awaitBrowserLogin(client, days, io)
+  return credentialsOf(client, await awaitBrowserLogin(client, days, io))
+}
+
+async function credentialsOf(client: Client, token: string): Promise<Credentials> {
   const own = (await listTokens(client.withToken(token))).findLast(({ hint }) =>
     token.startsWith(hint),
   )

@@ -8,7 +8,7 @@ import { readNewPassword } from '../../connection/password.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { named } from '../../named-argument.js'
-import { type Column, show, showList } from '../../output/output.js'
+import { type Column, isHumanReadable, show, showList } from '../../output/output.js'
 
 const PATH = '/api/users'
 const IDENTITY_PATH = '/api/v1/users/{name}/identity'
@@ -68,7 +68,7 @@ function addCommand(io: ProcessIo): Command {
     .addOption(
       new Option(
         '-r, --role <role>',
-        'role of the user (default: user; with --service, member)',
+        'role of the user (default: member, who sees only what is granted)',
       ).choices(ROLES),
     )
   return command.action(async (username: string, options: AddOptions) => {
@@ -78,13 +78,17 @@ function addCommand(io: ProcessIo): Command {
       ? await client.call({ method: 'POST', path: '/api/v1/service-accounts', body })
       : await addPerson(client, username, options, io)
     await show(output, answer, user => `User ${user.username} added as ${user.role}.`)
+    if (options.role === undefined && !options.service && isHumanReadable(output))
+      io.stderr(
+        `A member sees only what is granted: see ipam grant add. To let ${username} read everything: ipam user role ${username} user\n`,
+      )
   })
 }
 
 async function addPerson(
   client: Client,
   username: string,
-  { email, role = 'user' }: AddOptions,
+  { email, role = 'member' }: AddOptions,
   io: ProcessIo,
 ): Promise<Api.User> {
   if (email === undefined) throw new UsageError('--email is needed, or else --service')
@@ -108,7 +112,7 @@ function linkCommand(io: ProcessIo): Command {
 
 function unlinkCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('unlink'))
-    .description("unlink a user from the identity provider, and end the user's sessions")
+    .description("unlink a user from the identity provider, and end the user's sessions and logins")
     .addArgument(nameArgument())
   return command.action(async (name: string) => {
     const { client, output } = contextOf(command, io)
@@ -135,7 +139,9 @@ function listCommand(io: ProcessIo): Command {
 
 function passwdCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('passwd'))
-    .description('set a new password and end sessions that used the old one')
+    .description(
+      "set a new password, and end the user's sessions and logins; API tokens keep working",
+    )
     .addArgument(nameArgument())
   return command.action(async (name: string) => {
     const { client, output } = contextOf(command, io)

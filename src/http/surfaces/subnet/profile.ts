@@ -66,7 +66,7 @@ const changePassword = defineRoute({
   tag,
   summary: 'Change your password',
   description:
-    'Revokes all your access tokens, including the one sent, and returns a new one. A wrong old password counts as a failed login.',
+    'Revokes all your access tokens, including the one sent, and returns a new one. The tokens of `ipam login` end too, but other permanent tokens do not. A wrong old password counts as a failed login.',
   permission: 'read',
   scoped: true,
   body: PasswordChange,

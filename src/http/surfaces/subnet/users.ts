@@ -97,7 +97,7 @@ const updateUser = defineRoute({
   tag,
   summary: 'Change a user',
   description:
-    "Omitted fields are unchanged. A new password or is_active: false revokes all the user's access tokens at once; is_active: true also unlocks the account.",
+    "Omitted fields are unchanged. A new password or is_active: false revokes all the user's access tokens and the tokens of `ipam login` at once; is_active: true also unlocks the account.",
   permission: 'admin',
   conditional: true,
   body: schemas.UserChange,

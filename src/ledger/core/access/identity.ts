@@ -98,6 +98,8 @@ export const ApiToken = record({
   createdMs: time,
   revision: count,
   narrowing: addedLater(maybe(part(Narrowing)), () => null),
+  /** Saved by `ipam login`. Unlike other tokens, it ends with its user's sessions, as on a password change. */
+  isLogin: addedLater(notInHistory(flag), () => false),
 })
 export type ApiToken = RecordOf<typeof ApiToken>
 

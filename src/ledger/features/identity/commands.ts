@@ -6,7 +6,7 @@ import type { Permission, Principal } from '../../core/access/identity.js'
 import { ProviderIdentity } from '../../core/access/identity.js'
 import { secretField } from '../../core/sealed.js'
 import { type AnyCommandOf, byValue, command, since } from '../../declarations/command.js'
-import { ACCESS_VERSION } from '../../declarations/command-versions.js'
+import { ACCESS_VERSION, LOGIN_TOKEN_VERSION } from '../../declarations/command-versions.js'
 import {
   count,
   flag,
@@ -63,7 +63,7 @@ export const identityCommands = {
     theme: oneOf(themes),
     passwordHash: text,
   }),
-  /** A new password or `isActive: false` ends all sessions; `isActive: true` also unlocks. */
+  /** A new password or `isActive: false` ends all sessions and login tokens; `isActive: true` also unlocks. */
   'user.update': command(42, 4, toUpdateUser, {
     ...target,
     set: changes({
@@ -126,6 +126,8 @@ export const identityCommands = {
     /** An absolute expiry that overrides `ttlMs`. */
     expiresMs: since(7, optional(count)),
     narrowing: since(ACCESS_VERSION, optional(part(Narrowing))),
+    /** Whether the token is for `ipam login`. If it is absent, `isUndeclaredLogin` decides. */
+    isLogin: since(LOGIN_TOKEN_VERSION, optional(flag)),
   }),
   'api-token.revoke': command(47, 4, toRevokeToken, { id: count }),
   /** Logout. Idempotent. */

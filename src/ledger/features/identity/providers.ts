@@ -52,7 +52,7 @@ export function signInByProvider(
   })
 }
 
-/** What the former identity brought ends with it: its groups and its sessions. */
+/** What the former identity brought ends with it: its groups, sessions and login tokens. */
 export function linkUser(context: CommandContext, command: Command<'user.link'>): Decision {
   const { identities, timeMs, revision } = context
   const { id, identity } = command

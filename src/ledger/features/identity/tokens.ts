@@ -4,11 +4,16 @@ import { because, isFailure } from '../../../lib/index.js'
 import type { Scope } from '../../core/access/entities.js'
 import { isPast } from '../../core/access/identities.js'
 import { ApiToken } from '../../core/access/identity.js'
+import { endApiToken, isUndeclaredLogin } from '../../core/access/login-tokens.js'
 import { checkRowsMax, checkTtl } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
-import { ACCESS_VERSION, PROMISE_VERSION } from '../../declarations/command-versions.js'
+import {
+  ACCESS_VERSION,
+  LOGIN_TOKEN_VERSION,
+  PROMISE_VERSION,
+} from '../../declarations/command-versions.js'
 import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { imageOf } from '../../declarations/record.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
@@ -40,7 +45,7 @@ export function createApiToken(
   if (identities.apiTokensOf(userId).length >= API_TOKENS_OF_USER_MAX) {
     return refuse({ code: 'too-many-api-tokens', userId, max: API_TOKENS_OF_USER_MAX })
   }
-  const token: ApiToken = {
+  const fields: Omit<ApiToken, 'isLogin'> = {
     id: context.rows.nextId('api-token'),
     userId,
     description,
@@ -52,6 +57,9 @@ export function createApiToken(
     revision,
     narrowing,
   }
+  const isLogin =
+    context.version >= LOGIN_TOKEN_VERSION && (command.isLogin ?? isUndeclaredLogin(fields))
+  const token: ApiToken = { ...fields, isLogin }
   identities.saveApiToken(token)
   context.record('api-token.created', 'api-token', token.id, null, imageOf(ApiToken, token))
   return answer({ type: 'api-token', token })
@@ -82,11 +90,6 @@ export function revokeApiToken(
   endApiToken(context, token)
   if (context.version >= PROMISE_VERSION) stopWebhooksOf(context, token)
   return done()
-}
-
-function endApiToken(context: CommandContext, token: ApiToken): void {
-  context.identities.deleteApiToken(token)
-  context.record('api-token.revoked', 'api-token', token.id, imageOf(ApiToken, token), null)
 }
 
 export function revokeAccessToken(

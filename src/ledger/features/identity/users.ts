@@ -2,6 +2,7 @@
 
 import { because } from '../../../lib/index.js'
 import { NO_PASSWORD, User } from '../../core/access/identity.js'
+import { endLoginTokens } from '../../core/access/login-tokens.js'
 import { checkEmail, checkRevision } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -130,6 +131,7 @@ export function replaceUser(
 ): Decision {
   context.identities.saveUser(user)
   context.record(action, 'user', user.id, imageOf(User, old), imageOf(User, user))
+  if (user.epoch !== old.epoch) endLoginTokens(context, user.id)
   return answer({ type: 'user', user })
 }
 

@@ -32,7 +32,7 @@ t.test('an admin manages teams, grants and links', async t => {
     ['vrf add lab'],
     ['number create campus vlan 100 199'],
     ['user add anna --role member', /--email is needed/, 2],
-    ['user add anna --role member -e anna@example.com', /added as member/],
+    ['user add anna -e anna@example.com', /added as member/],
     ['access check anna', /^anna \(member\) has no access\.$/m],
     ['team add servers --users anna --group a,b --group c', /Team servers added/],
     ['team edit servers --name hosts -d Racks'],

@@ -93,3 +93,22 @@ t.test('warns about a profile file that others can read, and reports a corrupt o
   writeFileSync(file, '{"profiles": {"default": 1}}')
   t.match(await cli(['user', 'list']), { code: 1, err: `${file} is damaged` })
 })
+
+t.test('a new password ends the login, and the error says why and what to do', async t => {
+  const { url } = (await startOffice(t)).harness
+  const { cli } = temporaryHome(t)
+  await cli(['login', 'work', '--server', url, '-u', 'admin'])
+  const { out: apiToken } = await cli(['token', 'create', '-u', 'admin'])
+  const listed = JSON.parse((await cli(['token', 'list', '--json'])).out)
+  t.match(listed.data, [{ is_login: true }, { is_login: false }])
+
+  const newPassword = { IPAM_PASSWORD: `${PASSWORD}-new` }
+  t.match(await cli(['user', 'passwd', 'admin'], newPassword), { code: 0 })
+  t.match(await cli(['user', 'list']), {
+    code: 1,
+    err: /login of admin has ended: the password was changed.*\nsign in again with: ipam login work /,
+  })
+  t.match(await cli(['user', 'list'], { IPAM_API_TOKEN: apiToken.trim() }), { code: 0 })
+  t.match(await cli(['login', 'work', '-u', 'admin'], newPassword), { code: 0 })
+  t.match(await cli(['user', 'list']), { code: 0 })
+})

@@ -1,8 +1,9 @@
-// /api/v1/logins: `ipam login --browser`. The command line gets a token that does not work yet, and its hash in two
-// parts: a link, and a code to type. Whoever confirms with both becomes the token's user. Nothing is stored until then,
-// so any node can serve each step.
+// /api/v1/logins: `ipam login`. The command line gets a token that does not work yet, and its hash in two parts: a link,
+// and a code to type. Whoever confirms with both becomes the token's user: a person in the console, or the command line
+// itself after it has signed in with a password. Nothing is stored until then, so any node can serve each step.
 import { createHash } from 'node:crypto'
 import { type Static, Type } from '@sinclair/typebox'
+import { LOGIN_TOKEN_VERSION } from '../../../../ledger/index.js'
 import { callerOf, requireAccessToken } from '../../../access/authorize.js'
 import { ApiError } from '../../../answer/api-error.js'
 import { publicUrlOf } from '../../../answer/public-url.js'
@@ -71,6 +72,7 @@ const confirmLogin = defineRoute({
   id: 'confirmLogin',
   tag,
   summary: 'Make the token of such a login your own',
+  description: 'Unlike other tokens, it ends when your password changes.',
   permission: 'read',
   scoped: true,
   signedIn: true,
@@ -84,6 +86,8 @@ const confirmLogin = defineRoute({
     const { user, principal } = callerOf(call)
     requireAccessToken(principal.kind)
     const { hint, hashHex } = join(body)
+    // Until an upgrade is final, the field cannot enter the log. The ledger then marks the token when it becomes final.
+    const version = call.app.service.nodeView.reads.cluster()?.commandVersion ?? 1
     const { headers } = await submit(
       call,
       {
@@ -94,6 +98,7 @@ const confirmLogin = defineRoute({
         hint,
         addresses: [],
         ...tokenExpiry(call.app, call.app.nowMs() + body.days * DAY_MS),
+        ...(version >= LOGIN_TOKEN_VERSION && { isLogin: true }),
       },
       body,
     )

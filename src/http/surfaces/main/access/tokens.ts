@@ -57,6 +57,10 @@ const fields: ViewFields<ApiToken, { readonly call: Call }> = {
     { ...levelOrNull, description: 'null: it is not narrowed.' },
     ({ narrowing }) => narrowing?.level ?? null,
   ],
+  is_login: [
+    Type.Boolean({ description: 'Saved by `ipam login`, so a new password ends it.' }),
+    ({ isLogin }) => isLogin,
+  ],
 }
 const Token = view('Token', fields)
 const CreatedToken = view<ApiToken, { readonly call: Call; readonly text: string }>('MadeToken', {
