@@ -51,6 +51,12 @@ export function gatheredList(text: string, previous: readonly string[] = []): st
   return [...previous, ...commaSeparated(text)]
 }
 
+/** Like `gatheredList`, for a restriction, which a script's unset variable must not lift. */
+export function nonEmptyList(text: string, previous: readonly string[] = []): string[] {
+  nonEmpty(commaSeparated(text).join())
+  return gatheredList(text, previous)
+}
+
 /** Like `gatheredList`, as the text that a filter by tags takes. */
 export function tagFilter(text: string, previous?: string): string {
   const tags = nonEmpty(commaSeparated(text).join(','))

@@ -1,6 +1,8 @@
 // State shared by all requests: dependencies, options, fixed headers, metrics.
+
 import type { Log } from '../lib/index.js'
 import type { ClusterFacts, RaftView, Service, ServiceClock } from '../service/index.js'
+import { BackupKey } from './access/backup-key.js'
 import { type Cors, corsOf } from './access/cors.js'
 import { TrustedProxies } from './access/trusted-proxies.js'
 import { publicPathOf } from './answer/public-path.js'
@@ -51,6 +53,7 @@ export class App {
   streamingListCount = 0
   /** Only one backup runs at a time, as each makes an on-disk copy of the state. */
   backupUnderWay = false
+  readonly backupKey = new BackupKey()
   readonly #connections: AppParts['connections']
 
   constructor(

@@ -73,6 +73,8 @@ export type HttpOptions = {
   readonly auth: 'open' | 'required'
   /** Nobody chose `open`: it follows from listening on loopback, and so does not hold for strangers behind a proxy. */
   readonly isOpenOnlyLocally: boolean
+  /** null if the node has none. */
+  readonly dataDirectory: string | null
   /** Webhooks that were made without sign-in go on, though it is required. */
   readonly servesOwnerlessWebhooks: boolean
   /** Language of `/api` if the client requests no supported language. */
@@ -123,6 +125,7 @@ export const defaultHttpOptions: HttpOptions = {
   listen: [{ host: '127.0.0.1', port: 8080 }],
   auth: 'open',
   isOpenOnlyLocally: false,
+  dataDirectory: null,
   servesOwnerlessWebhooks: false,
   locale: 'en',
   limits: {

@@ -104,8 +104,10 @@ type RouteMetadata = {
   readonly direct?: true
   /** Clients that are not local need an admin token, even with `auth.core: open`. */
   readonly guarded?: true
-  /** Every client needs a token, and its role counts, even with `auth.core: open`. */
+  /** Every client needs a token, even with `auth.core: open`. */
   readonly signedIn?: true
+  /** The key in the node's data directory may take the place of an admin's token; see `access/backup-key.ts`. */
+  readonly takesBackupKey?: true
   /**
    * Whether this request may send a permanent API token as the password of Basic authentication. Never allow that for a
    * write: browsers resend Basic credentials automatically, which would permit cross-site request forgery.

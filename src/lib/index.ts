@@ -3,6 +3,7 @@ export { Activities, activities, type LongestActivity } from './activities.js'
 export { parseAsdot } from './asdot.js'
 export { AssertionError, assert, unreachable } from './assert.js'
 export { CapExceeded, CappedProcess, type Caps, PIECE_BYTES } from './capped-process.js'
+export { BACKUP_KEY_FILE, type BackupKeyFile } from './cluster/backup-key.js'
 export {
   decodeJoinToken,
   encodeJoinToken,
@@ -178,6 +179,7 @@ export {
   storedFieldsOf,
   VID_MAX,
 } from './netbox-fields.js'
+export { NODE_REQUEST_HEADER } from './node-request.js'
 export { omitUndefined } from './omit-undefined.js'
 export { orAborted } from './or-aborted.js'
 export { isMissingFile, pathExists } from './path-exists.js'

@@ -85,6 +85,7 @@ export function httpOptions(config: Config): HttpOptions {
     dhcpInterfaces: config.dhcp.interfaces,
     auth: config.coreAuthMode,
     isOpenOnlyLocally: !config.isCoreAuthChosen,
+    dataDirectory: config.dataDirectory,
     servesOwnerlessWebhooks: config.webhooks.servesOwnerless,
     limits: limitOptions(config),
     corsOrigins: config.corsOrigins,

@@ -61,8 +61,6 @@ export class Access {
   caller: Caller | null = null
   /** The revision (Raft log index) of the last read or command; -1 before the first. */
   revision = -1
-  /** Whether anonymous callers may make this request too. Then the caller's role does not limit it. */
-  isOpen = false
   /** Whether the route respects scopes. If it does not, confined callers are refused and grants are ignored. */
   isScoped = false
   /** The warnings from this request's commands and dry runs; null if there are none. */
@@ -89,9 +87,9 @@ export class Access {
     return this.#currentScope()?.view ?? this.service.internal.store
   }
 
-  /** The caller's rights in this node's current state; null if there is no caller or the request needs no token. */
+  /** The caller's rights in this node's current state; null if the request is anonymous. */
   get rights(): Rights | null {
-    if (this.caller === null || this.isOpen) return null
+    if (this.caller === null) return null
     const { reads } = this.service.internal.store
     return rightsOfPrincipal(reads.identities(), { permission: 'read', ...this.caller.principal })
   }
@@ -303,14 +301,11 @@ export class Access {
     return this.caller === null ? null : { permission, ...this.caller.principal }
   }
 
-  /**
-   * The permission to send with a command. It is `open` if the request needs no token.
-   */
+  /** The permission to send with a command. */
   #permissionToSend(): Principal['permission'] {
     const [first = 'read'] = this.#required
     // If the caller relies on a grant, send only `read`: the ledger checks the grants against the command itself.
-    if (!this.isOpen) return this.#reliesOnGrants(first) ? 'read' : first
-    return 'open'
+    return this.#reliesOnGrants(first) ? 'read' : first
   }
 
   #authorizationRefusal(): Refusal | null {

@@ -35,3 +35,12 @@ t.test('only a single, reliable value identifies somebody', async t => {
   for (const name of ['list', 'blank', 'email'])
     t.throws(() => identityOf(claims, name), /is not one text/, name)
 })
+
+t.test('an unverified e-mail address meets no required claim', async t => {
+  const email = 'noc@example.com'
+  const problemWith = (verified: unknown): string | null =>
+    findUnmetClaim({ email, email_verified: verified }, { email: [email] })
+  for (const verified of [false, 'false'])
+    t.equal(problemWith(verified), 'the required claim email is not verified by the provider')
+  for (const verified of [true, 'true', undefined]) t.equal(problemWith(verified), null)
+})

@@ -1,10 +1,12 @@
 // Tests the alert rules with promtool, and checks with a real Prometheus that three real nodes provide the metrics that
 // the alerts and the dashboard use.
+
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
 import { startDnsNodes } from '../dns/nodes.js'
+import { fetchBackup } from '../support/backup-key.js'
 import { freePorts, projectRoot } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { startCluster, temporaryDirectory } from '../system/cluster-of-three.js'
@@ -107,7 +109,7 @@ t.test(
     const prometheus = await startPrometheus(temporaryDirectory(t))
     const { id } = await createNetwork(first, '10.0.0.0/24')
     await call(first, `/api/v1/networks/${id}/dhcp`, { method: 'PUT', body: {} })
-    await call(first, '/api/v1/backup')
+    await (await fetchBackup(first)).arrayBuffer()
 
     // The leader reports the failure tolerance only after its first periodic check of the cluster.
     const exposed = await until('the leader has checked the cluster', async () => {

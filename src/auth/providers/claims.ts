@@ -20,8 +20,13 @@ export function textsOf(claim: unknown): string[] {
 }
 
 /** Some providers quote this boolean. */
-export function isEmailUnverified(claims: Claims): boolean {
+function isEmailUnverified(claims: Claims): boolean {
   return String(claims.email_verified) === 'false'
+}
+
+/** Like `claimAt`, but without an unverified e-mail address, because anybody can enter one. */
+export function verifiedClaimAt(claims: Claims, name: string): unknown {
+  return name === 'email' && isEmailUnverified(claims) ? undefined : claimAt(claims, name)
 }
 
 /** A claim that is a list fits if one of its items does. @returns why the claims do not fit; null if they do */
@@ -31,8 +36,11 @@ export function findUnmetClaim(
   prefix = '',
 ): string | null {
   const problems = Object.entries(required).map(([name, expected]) => {
-    const actual = claimAt(claims, name)
-    if (actual == null) return `the required claim ${prefix}${name} is missing`
+    const actual = verifiedClaimAt(claims, name)
+    if (actual == null) {
+      const problem = claimAt(claims, name) == null ? 'missing' : 'not verified by the provider'
+      return `the required claim ${prefix}${name} is ${problem}`
+    }
     if (!Array.isArray(expected))
       return findUnmetClaim(actual as Claims, expected as RequiredClaims, `${prefix}${name}.`)
     const fits = [actual]
@@ -74,9 +82,8 @@ export function otherIdentitiesOf(claims: Claims, subjectClaim: string): Identit
 }
 
 function identityByClaim(claims: Claims, name: string): Identity | null {
-  const value = claimAt(claims, name)
+  const value = verifiedClaimAt(claims, name)
   const isId = (typeof value === 'string' && value !== '') || Number.isSafeInteger(value)
-  // Anybody can enter an address that the provider has not verified.
-  if (!isId || (name === 'email' && isEmailUnverified(claims))) return null
+  if (!isId) return null
   return { issuer: issuerForClaim(String(claims.iss), name), subject: String(value) }
 }

@@ -5,11 +5,11 @@ import {
   claimAt,
   findUnmetClaim,
   identityOf,
-  isEmailUnverified,
   issuerForClaim,
   otherIdentitiesOf,
   type RequiredClaims,
   textsOf,
+  verifiedClaimAt,
 } from './claims.js'
 import { type Identity, messagesOf, type Person, ProviderError, type Secret } from './person.js'
 
@@ -107,8 +107,8 @@ export class OidcProvider {
         identity: identityOf(claims, subjectClaim),
         otherIdentities: otherIdentitiesOf(claims, subjectClaim),
         username: textsOf(claimAt(claims, usernameClaim))[0] ?? email ?? idToken.sub,
-        email: isEmailUnverified(claims) ? null : email,
-        groups: textsOf(claimAt(claims, groupsClaim)),
+        email: textsOf(verifiedClaimAt(claims, 'email'))[0] ?? null,
+        groups: textsOf(verifiedClaimAt(claims, groupsClaim)),
         objection: findUnmetClaim(claims, requiredClaims),
       }
     } catch (error) {

@@ -53,6 +53,8 @@ export function connectionOf(
     flags.profile === undefined ? environment : {}
   if (flags.token !== undefined && flags.tokenFile !== undefined)
     throw new UsageError('give --token or --token-file, not both')
+  if (flags.token?.trim() === '')
+    throw new UsageError('--token is empty; give a token, or leave the option out')
   const named = (flags.server ?? splitServers(IPAM_SERVER ?? '')).map(withScheme)
   const usual = usualServers(profile, localNode)
   const isNamed = named.length > 0

@@ -7,7 +7,7 @@ import type {
   RegionPayload,
   WebhookPayload,
 } from '../../ledger/index.js'
-import { softwareVersion, uuidFromId } from '../../lib/index.js'
+import { NODE_REQUEST_HEADER, softwareVersion, uuidFromId } from '../../lib/index.js'
 
 export type PayloadContext = {
   /** Namespace for deriving UUIDs from numeric ids. */
@@ -48,6 +48,7 @@ export function buildWebhookHeaders(
     'Content-Type': 'application/json',
     'Content-Length': String(body.length),
     'User-Agent': `ipam/${softwareVersion}`,
+    [NODE_REQUEST_HEADER]: '1',
     'X-IPAM-Event': delivery.event,
     'X-IPAM-Signature': `sha256=${createHmac('sha256', delivery.secret).update(body).digest('hex')}`,
     'X-IPAM-Delivery': delivery.deliveryId,

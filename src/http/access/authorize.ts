@@ -17,7 +17,8 @@ import {
 import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import type { Route } from '../route.js'
-import { isLocal, isOpenTo } from './client-address.js'
+import { askForBackupKey } from './backup-key.js'
+import { isLocal, isOpenTo, isSentByNode } from './client-address.js'
 import { refuseCrossSite } from './cross-site.js'
 import { requireKnownHost } from './known-host.js'
 import { renewSession, sessionTokenOf } from './session-cookie.js'
@@ -40,9 +41,12 @@ export function authorize(call: Call, route: Route): Promise<void> | null {
   // Without a bearer token, a write or a WebSocket upgrade could come from another site's page (CSRF).
   if (bearer === null && (route.method !== 'GET' || call.upgrade !== null)) refuseCrossSite(call)
   if (route.permission === 'open') return null
+  const takesBackupKey = route.takesBackupKey && isOpenTo(call) && isLocal(call)
+  if (takesBackupKey && call.app.backupKey.matches(bearer)) return null
   if (bearer !== null) return authorizeToken(call, route, route.permission, bearer)
   const session = sessionTokenOf(call)
   if (session !== null) return authorizeSession(call, route, route.permission, session)
+  if (takesBackupKey) throw askForBackupKey(call)
   if (needsToken(call, route))
     throw unauthorized(route.permission, needsTokenBecauseOfProxy(call, route))
   requireKnownHost(call)
@@ -52,9 +56,9 @@ export function authorize(call: Call, route: Route): Promise<void> | null {
 /** Requires a permission that depends on more than the path. @throws as `authorize` */
 export async function requirePermission(call: Call, permission: LedgerPermission): Promise<void> {
   const { caller, endpoint } = call
-  if (endpoint === null || !needsToken(call, endpoint.route)) return
-  if (caller === null) throw unauthorized(permission)
-  await call.access.require(permission)
+  // A caller's limits apply even where no token is needed, so that a read-only token never writes.
+  if (caller !== null) await call.access.require(permission)
+  else if (endpoint !== null && needsToken(call, endpoint.route)) throw unauthorized(permission)
 }
 
 /**
@@ -118,7 +122,7 @@ function basicTokenOf(call: Call): string | null {
 
 /**
  * With the option `auth.core: open`, a token is needed only by APIs and routes that always require sign-in, and by
- * sensitive routes (`guarded`, such as backup) when called from another machine or through a proxy.
+ * sensitive routes (`guarded`, such as membership changes) when called from another machine or through a proxy.
  */
 function needsToken(call: Call, route: Route): boolean {
   if (call.surface.signIn === 'always' || !isOpenTo(call)) return true
@@ -129,7 +133,7 @@ function needsToken(call: Call, route: Route): boolean {
 /** Whether the request needs a token only because a proxy brought it from another machine. */
 function needsTokenBecauseOfProxy(call: Call, route: Route): boolean {
   const isOpenRoute = call.surface.signIn !== 'always' && !route.signedIn && !route.guarded
-  return isOpenRoute && call.app.options.auth === 'open' && !isOpenTo(call)
+  return isOpenRoute && call.app.options.auth === 'open' && !isSentByNode(call)
 }
 
 async function authorizeToken(
@@ -139,7 +143,6 @@ async function authorizeToken(
   token: string,
 ): Promise<void> {
   call.access.caller = await callerOfToken(call.access, token)
-  call.access.isOpen = !needsToken(call, route)
   await requirePermission(call, permission)
   if (route.direct) await verifyOnLocalRoute(call, route)
 }

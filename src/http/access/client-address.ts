@@ -1,4 +1,5 @@
 // The client's address: the socket's peer, or the address forwarded by a trusted proxy.
+import { NODE_REQUEST_HEADER } from '../../lib/index.js'
 import type { Call } from '../call.js'
 import { isLoopback } from './loopback.js'
 
@@ -14,6 +15,7 @@ const PROXY_HEADERS = [
   'forwarded',
   'via',
 ] as const
+const NODE_REQUEST_KEY = NODE_REQUEST_HEADER.toLowerCase()
 
 /** Whether a program on this machine sent the request directly. A request through a proxy never counts as local. */
 export function isLocal({ request: { socket, headers } }: Call): boolean {
@@ -23,8 +25,14 @@ export function isLocal({ request: { socket, headers } }: Call): boolean {
   )
 }
 
+/** Whether a node sent the request, for example as a webhook. */
+export function isSentByNode({ request }: Call): boolean {
+  return request.headers[NODE_REQUEST_KEY] !== undefined
+}
+
 /** Whether this client may use /api/v1 without a token. */
 export function isOpenTo(call: Call): boolean {
+  if (isSentByNode(call)) return false
   const { auth, isOpenOnlyLocally } = call.app.options
   return auth === 'open' && (!isOpenOnlyLocally || isLocal(call) || isForwardedFromLoopback(call))
 }

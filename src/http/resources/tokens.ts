@@ -26,9 +26,11 @@ export const NewPermanentToken = Type.Object(
     ),
     ip_restrictions: Type.Optional(
       Type.Array(Type.String({ maxLength: 64, examples: ['10.0.0.0/8'] }), {
+        minItems: 1,
         maxItems: RESTRICTIONS_MAX,
         nullable: true,
-        description: 'Addresses and CIDRs from which it may be used; empty: from anywhere.',
+        description:
+          'Addresses and CIDRs from which it may be used; null or left out: from anywhere.',
       }),
     ),
     // `expiryTimeSchema` is the schema of an expiry time.

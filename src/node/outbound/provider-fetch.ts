@@ -1,4 +1,5 @@
 // The `fetch` with which single sign-on reaches its provider.
+import { NODE_REQUEST_HEADER } from '../../lib/index.js'
 import type { Outbound } from './outbound.js'
 import { sendRequest } from './send-request.js'
 
@@ -9,13 +10,21 @@ export function providerFetch(outbound: Outbound): Fetch {
   return async (url, options) => {
     try {
       // Without the option, the global `fetch` is used, so that NODE_USE_ENV_PROXY has its effect.
-      return await (outbound.hasProxy ? fetchWith(outbound, url, options) : fetch(url, options))
+      return await (outbound.hasProxy
+        ? fetchWith(outbound, url, options)
+        : fetchMarked(url, options))
     } catch (error) {
       const advice = outbound.adviceFor(error)
       const message = advice === null ? 'no answer' : `no answer (${advice})`
       throw new TypeError(message, { cause: error })
     }
   }
+}
+
+function fetchMarked(url: string, options: RequestInit): Promise<Response> {
+  const headers = new Headers(options.headers)
+  headers.set(NODE_REQUEST_HEADER, '1')
+  return fetch(url, { ...options, headers })
 }
 
 async function fetchWith(outbound: Outbound, url: string, options: RequestInit): Promise<Response> {

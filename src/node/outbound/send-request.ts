@@ -8,7 +8,7 @@ import {
   request as requestPlain,
 } from 'node:http'
 import { request as requestSecure } from 'node:https'
-import { orAborted } from '../../lib/index.js'
+import { NODE_REQUEST_HEADER, orAborted } from '../../lib/index.js'
 import type { Outbound } from './outbound.js'
 
 const BYTES_MAX = 1024 * 1024
@@ -46,7 +46,8 @@ async function exchange(
   agent: Agent | false,
 ): Promise<ProviderResponse> {
   const open = url.protocol === 'https:' ? requestSecure : requestPlain
-  const request = open(url, { ...options, agent })
+  const headers = { ...options.headers, [NODE_REQUEST_HEADER]: '1' }
+  const request = open(url, { ...options, headers, agent })
   // Once the response has begun, reading it reports the same error.
   request.on('error', () => {})
   try {

@@ -1,6 +1,6 @@
 // When the last backup was made and whether it was checked, and how to get one.
 import type { ReactNode } from 'react'
-import { useHasPermission } from '../api/session'
+import { useSession } from '../api/session'
 import { Snippet } from '../parts/Snippet'
 import { exactTime, formatRelativeTime, t } from '../ui/i18n'
 import { BackupDays } from './BackupDays'
@@ -8,7 +8,8 @@ import { DownloadBackup } from './DownloadBackup'
 import type { Status } from './status'
 
 export function Backups({ status }: { readonly status: Status }): ReactNode {
-  const isAdmin = useHasPermission('admin')
+  // A backup contains password hashes, so it needs an admin even where nothing else needs sign-in.
+  const isAdmin = useSession()?.user?.permissions.includes('admin') ?? false
   const { last_backup: last } = status
   return (
     <section className="backups" aria-label={t('backups')}>

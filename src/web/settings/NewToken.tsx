@@ -41,7 +41,7 @@ export function NewToken({ user, onClose }: Props): ReactNode {
         ...(user && { user }),
         ...(narrowing && { scopes: [narrowing.scope], level: narrowing.level }),
         description: readField('description') || null,
-        ip_restrictions: allowedSources,
+        ...(allowedSources.length > 0 && { ip_restrictions: allowedSources }),
         expires_at: days > 0 ? new Date(now() + days * DAY_MS).toISOString() : null,
       },
     })

@@ -110,6 +110,7 @@ t.test('the signature verifies only with the exact body and the whole secret', a
     'X-IPAM-Event': 'region.created',
     'X-IPAM-Signature': /^sha256=[0-9a-f]{64}$/,
     ...{ 'X-IPAM-Delivery': 'd-1', 'X-IPAM-Attempt': '2' },
+    'X-IPAM-Node-Request': '1',
   })
   const signature = headers['X-IPAM-Signature'] ?? ''
   t.equal(verifyWebhookSignature(body, signature, secret), true)

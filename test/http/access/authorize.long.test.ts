@@ -33,11 +33,12 @@ t.test(
     t.equal(actorOf(), 'system')
     t.equal(harness.gateway.submitsAsked.at(-1)?.context.principal, null)
     const reader = await office.token('reader')
+    const manager = await office.token('manager')
     t.equal(
-      (await office.callWithToken(reader, 'POST', NETWORKS, { cidr: '10.1.0.0/24' })).status,
+      (await office.callWithToken(manager, 'POST', NETWORKS, { cidr: '10.1.0.0/24' })).status,
       201,
     )
-    t.equal(actorOf(), 'reader', 'permissions are not checked')
+    t.equal(actorOf(), 'manager')
     for (const path of [NETWORKS, POOLS, '/metrics', '/api/v1/cluster/status']) {
       t.equal((await office.callWithToken(reader, 'GET', path)).status, 200, path)
       const bad = await office.callWithToken(`${reader.slice(0, -4)}AAAA`, 'GET', path)
@@ -200,7 +201,7 @@ t.test(
   async t => {
     const office = await startOffice(t)
     const crossSiteHeaders = { 'sec-fetch-site': 'cross-site', origin: 'https://elsewhere.example' }
-    const token = await office.token('reader')
+    const token = await office.token('manager')
     t.equal((await office.harness.call('POST', NETWORKS, CIDR, crossSiteHeaders)).status, 403)
     t.equal(statusAndCode(await office.login('reader', 'x', crossSiteHeaders)), '403 FOREIGN_PAGE')
     t.equal(

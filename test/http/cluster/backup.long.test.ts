@@ -1,10 +1,16 @@
 // Backups over HTTP: complete, at the requested read level, one at a time, and cleaned up when the client leaves. Also
 // the switch for background jobs ("effects").
 import { randomBytes } from 'node:crypto'
+import { statSync } from 'node:fs'
 import { connect } from 'node:net'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { Test } from 'tap'
 import { BackupReader } from '../../../src/backup/index.js'
+import { BACKUP_KEY_FILE } from '../../../src/lib/index.js'
 import { NoRoomError } from '../../../src/store/index.js'
+import { temporaryDirectory } from '../../store/support.js'
+import { backupKeyHeader, fetchBackup } from '../../support/backup-key.js'
 import { fakeSnapshot } from '../../support/fake-snapshot.js'
 import { t } from '../../support/tap.js'
 import { harnessStarter } from '../harness.js'
@@ -12,7 +18,9 @@ import { harnessStarter } from '../harness.js'
 /** Five MiB plus a partial chunk. */
 const STATE = randomBytes((5 << 20) + 77)
 
-const start = harnessStarter()
+const startHarness = harnessStarter()
+const start: typeof startHarness = (t, options) =>
+  startHarness(t, { dataDirectory: temporaryDirectory(t as Test), ...options })
 
 t.test('a backup contains at least every write acknowledged before it', async t => {
   const harness = await start(t)
@@ -24,7 +32,7 @@ t.test('a backup contains at least every write acknowledged before it', async t 
   })
   for (const level of ['linearizable', 'none'] as const) {
     const index = harness.gateway.store.appliedIndex() + 5
-    const response = await fetch(`${harness.url}/api/v1/backup?level=${level}`)
+    const response = await fetchBackup(harness.url, `?level=${level}`)
     t.match(response, { status: 200 })
     const file = Buffer.from(await response.arrayBuffer())
     t.equal(response.headers.get('content-length'), String(file.length))
@@ -40,7 +48,7 @@ t.test('a backup contains at least every write acknowledged before it', async t 
 t.test('the copy may take longer than a connection may be idle', async t => {
   const harness = await start(t, { socketIdleTimeoutMs: 1000 })
   harness.gateway.store.take = index => sleep(1500, fakeSnapshot(index, STATE.subarray(0, 100)))
-  const response = await fetch(`${harness.url}/api/v1/backup`)
+  const response = await fetchBackup(harness.url)
   const reader = new BackupReader()
   reader.push(Buffer.from(await response.arrayBuffer()))
   t.equal(reader.end().stateBytes, 100)
@@ -64,15 +72,21 @@ t.test('only one backup runs at a time, and a client that disconnects frees the 
   const socket = connect(harness.port, '127.0.0.1')
   socket.on('error', () => {})
   socket.pause()
-  socket.write('GET /api/v1/backup HTTP/1.1\r\nHost: x\r\n\r\n')
+  const { authorization } = await backupKeyHeader(harness.url)
+  socket.write(`GET /api/v1/backup HTTP/1.1\r\nHost: x\r\nAuthorization: ${authorization}\r\n\r\n`)
   while (reads === 0) await new Promise(resolve => setTimeout(resolve, 5))
-  const refused = await harness.call('GET', '/api/v1/backup')
+  const refused = await harness.call(
+    'GET',
+    '/api/v1/backup',
+    undefined,
+    await backupKeyHeader(harness.url),
+  )
   t.match(refused, { status: 429, json: { reason: 'backup-under-way' } })
   t.ok(refused.headers.get('retry-after'))
   t.ok(reads < 6, 'backpressure stops the reading of the copy')
   socket.destroy()
   await released
-  const next = await fetch(`${harness.url}/api/v1/backup`)
+  const next = await fetchBackup(harness.url)
   t.equal(next.status, 200)
   await next.arrayBuffer()
 })
@@ -91,7 +105,8 @@ t.test('a client that reads nothing is disconnected', async t => {
   const socket = connect(harness.port, '127.0.0.1')
   socket.on('error', () => {})
   socket.pause()
-  socket.write('GET /api/v1/backup HTTP/1.1\r\nHost: x\r\n\r\n')
+  const { authorization } = await backupKeyHeader(harness.url)
+  socket.write(`GET /api/v1/backup HTTP/1.1\r\nHost: x\r\nAuthorization: ${authorization}\r\n\r\n`)
   await released
   t.match(harness.logged.at(-1), { message: 'a backup download did not finish' })
   socket.destroy()
@@ -101,17 +116,20 @@ t.test('a failure gives an error response, or aborts the download if it has begu
   const harness = await start(t)
   harness.gateway.store.take = async () =>
     Promise.reject(new NoRoomError('There is no room for a copy.'))
-  t.match(await harness.call('GET', '/api/v1/backup'), {
-    status: 507,
-    json: { reason: 'no-room', error: /no room for a copy\. Ask another node/ },
-  })
+  t.match(
+    await harness.call('GET', '/api/v1/backup', undefined, await backupKeyHeader(harness.url)),
+    {
+      status: 507,
+      json: { reason: 'no-room', error: /no room for a copy\. Ask another node/ },
+    },
+  )
   harness.gateway.store.take = async index => {
     const read = () => Promise.reject(new Error('the disk is gone'))
     return { ...fakeSnapshot(index, STATE), read }
   }
-  await t.rejects(fetch(`${harness.url}/api/v1/backup`).then(response => response.arrayBuffer()))
+  await t.rejects(fetchBackup(harness.url).then(response => response.arrayBuffer()))
   harness.gateway.store.take = async index => fakeSnapshot(index, STATE)
-  const head = await fetch(`${harness.url}/api/v1/backup`, { method: 'HEAD' })
+  const head = await fetchBackup(harness.url, '', 'HEAD')
   t.match(head, { status: 200 })
   t.ok(Number(head.headers.get('content-length')) > STATE.length)
 })
@@ -129,4 +147,22 @@ t.test('the effects switch can be read and set', async t => {
     { action: 'effects_switched', details: 'Switched effects off', resource: 'cluster' },
   ])
   t.match(await harness.call('POST', path, {}), { status: 400 })
+})
+
+t.test('the backup key is private, and opens nothing but the backup', async t => {
+  const dataDirectory = temporaryDirectory(t)
+  const harness = await start(t, { dataDirectory })
+  const header = await backupKeyHeader(harness.url)
+  t.equal(statSync(join(dataDirectory, BACKUP_KEY_FILE)).mode & 0o777, 0o600)
+  const get = (path: string, headers: object) =>
+    harness.call('GET', path, undefined, { ...headers })
+  t.match(await get('/api/v1/backup', {}), {
+    status: 401,
+    json: { error: /the account that owns/ },
+  })
+  t.equal((await get('/api/v1/teams', header)).status, 401)
+  t.equal((await get('/api/v1/backup', { ...header, via: '1.1 proxy' })).status, 401)
+  t.notMatch((await get('/api/v1/backup', { via: '1.1 proxy' })).text, dataDirectory)
+  const other = await start(t)
+  t.equal((await other.call('GET', '/api/v1/backup', undefined, header)).status, 401)
 })

@@ -373,7 +373,6 @@ t.test('HEAD of every stream is answered', async t => {
     ['/api/v1/watch', 200],
     ['/api/v1/watch?after=nonsense', 400],
     ['/api/v1/allocations', 200],
-    ['/api/v1/backup', 200],
   ] as const) {
     const signal = AbortSignal.timeout(5000)
     const answer = await fetch(harness.url + path, { method: 'HEAD', signal })

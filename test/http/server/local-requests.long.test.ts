@@ -29,7 +29,7 @@ for (const trustedProxies of [[], ['127.0.0.1']])
       t.has((await get('/api/v1/session')).json, { open: true, local_only: true })
       const fromHere = { 'x-forwarded-for': '127.0.0.1' }
       t.equal((await get('/api/v1/networks', fromHere)).status, 200)
-      t.equal((await get('/api/v1/backup', fromHere)).status, 401)
+      t.equal((await get('/api/v1/webhooks', fromHere)).status, 401)
       for (const headers of proxied) {
         const row = JSON.stringify(headers)
         t.equal((await get('/api/v1/backup', headers)).status, 401, row)

@@ -1,10 +1,13 @@
 // Long responses and slow clients: a steady reader gets everything, a stalled one is disconnected. Also `readAhead`,
 // which spools a response to disk once the client has been slow for a while.
+
 import { randomBytes } from 'node:crypto'
 import { readdirSync } from 'node:fs'
 import { connect, type Socket } from 'node:net'
 import type { Test } from 'tap'
 import { readAhead } from '../../../src/http/lists/read-ahead.js'
+import { temporaryDirectory } from '../../store/support.js'
+import { backupKeyHeader } from '../../support/backup-key.js'
 import { fakeSnapshot } from '../../support/fake-snapshot.js'
 import { t } from '../../support/tap.js'
 import { type Harness, startHarness } from '../harness.js'
@@ -16,12 +19,15 @@ const CHUNK_BYTES = 512 << 10
 /** Enough rows that the list is streamed rather than sent in one piece. */
 const ROWS = 250
 const ROW_BYTES = 1000
+const backupTokens = new WeakMap<Harness, string>()
 
 /** Starts a server whose allocation list and backup are each about `BYTES` long. */
 async function withLongAnswers(t: Test): Promise<Harness> {
   const directory = t.testdir()
   const readAhead = { aheadAfterMs: 50, directory }
-  const harness = await startHarness(t, { answerStallMs: STALL_MS, readAhead }, '10.0.0.0/16')
+  const options = { answerStallMs: STALL_MS, readAhead, dataDirectory: temporaryDirectory(t) }
+  const harness = await startHarness(t, options, '10.0.0.0/16')
+  backupTokens.set(harness, (await backupKeyHeader(harness.url)).authorization)
   for (let count = 0; count < ROWS; count++)
     harness.gateway.apply({
       type: 'allocation.create',
@@ -46,7 +52,8 @@ type Reading = { readonly bytes: number; readonly tookMs: number; readonly isWho
 function request(harness: Harness, path: string): Socket {
   const socket = connect(harness.port, '127.0.0.1')
   socket.on('error', () => undefined)
-  socket.write(`GET ${path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n`)
+  const token = path.endsWith('backup') ? `Authorization: ${backupTokens.get(harness)}\r\n` : ''
+  socket.write(`GET ${path} HTTP/1.1\r\n${token}Host: x\r\nConnection: close\r\n\r\n`)
   return socket
 }
 

@@ -21,6 +21,7 @@ import {
   restoreDirectory,
 } from '../../../src/node/index.js'
 import { openStore } from '../../store/support.js'
+import { fetchBackup } from '../../support/backup-key.js'
 import { freePorts } from '../../support/processes.js'
 import { t } from '../../support/tap.js'
 
@@ -58,7 +59,7 @@ async function stoppedPair(t: Test) {
   while (printed.length === 0) await new Promise(resolve => setTimeout(resolve, 50))
   const { host, port } = first.httpAddress
   const backup = join(directory, 'the.backup')
-  const answer = await fetch(`http://${host}:${port}/api/v1/backup`)
+  const answer = await fetchBackup(`http://${host}:${port}`)
   t.equal(answer.status, 200)
   writeFileSync(backup, Buffer.from(await answer.arrayBuffer()))
   await Promise.all([first.close('stopping'), second.close('stopping')])

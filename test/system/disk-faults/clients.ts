@@ -1,8 +1,10 @@
 // Clients that remember what they were told, and hold every later answer against it. An error is always allowed while
 // the disk fails; a wrong answer never is.
+
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { checkBackup } from '../../../src/node/index.js'
+import { backupKeyHeader } from '../../support/backup-key.js'
 import { type Allocation, type Answer, type CallOptions, call } from '../http.js'
 
 const NETWORK = { cidr: '10.0.0.0/16' }
@@ -69,9 +71,10 @@ export class Clients {
   /** A backup that arrives whole must be sound and current. @returns whether it was written to `file` */
   async backUp(url: string, file: string): Promise<boolean> {
     const toldCount = this.told.size
-    const bytes = await fetch(`${url}/api/v1/backup`, {
-      signal: AbortSignal.timeout(ANSWER_MS_MAX),
-    })
+    const signal = AbortSignal.timeout(ANSWER_MS_MAX)
+    // A failing disk may prevent the key from being written. The backup is then refused.
+    const headers = await backupKeyHeader(url, signal).catch(() => ({}))
+    const bytes = await fetch(`${url}/api/v1/backup`, { headers, signal })
       .then(response => (response.ok ? response.arrayBuffer() : null))
       .catch(error => unlessSilent(error, 'backup'))
     if (bytes === null) return false

@@ -7,7 +7,7 @@ import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '.
 import { CommandError, exitCodes } from '../../errors.js'
 import { named } from '../../named-argument.js'
 import { type Column, isHumanReadable, show, showList } from '../../output/output.js'
-import { commaSeparated, wholeNumber } from '../../parse.js'
+import { nonEmptyList, wholeNumber } from '../../parse.js'
 import { levelOption, parseScope, SCOPE_HELP, scopeText } from './scopes.js'
 import { createToken, listTokens, revokeToken, signIn, type Token } from './tokens-api.js'
 
@@ -48,7 +48,7 @@ function createCommand(io: ProcessIo): Command {
     .option(
       '--from <cidr,cidr>',
       'accept the token only from these CIDRs, comma-separated',
-      commaSeparated,
+      nonEmptyList,
     )
     .option(
       '--scope <scope>',

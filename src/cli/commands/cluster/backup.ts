@@ -23,6 +23,7 @@ import {
 } from '../../local/index.js'
 import { show } from '../../output/output.js'
 import { openTemporaryFile } from '../../temporary-file.js'
+import { clientWithBackupKey } from './backup-key.js'
 
 type Download = {
   readonly header: BackupHeader
@@ -50,13 +51,25 @@ export function backupCommand(io: ProcessIo): Command {
       'linearizable',
     )
   return command.action(async (file: string, options: BackupOptions) => {
-    const { client, output } = contextOf(command, io)
-    const request = () =>
+    const context = contextOf(command, io)
+    const { output } = context
+    let { client } = context
+    const send = (): Promise<Stream> =>
       client.open(
         { method: 'GET', path: '/api/v1/backup', query: { level: options.level } },
         new AbortController().signal,
       )
-    if (file === '-') return sendToStdout(await request(), options, io, client)
+    const request = (): Promise<Stream> =>
+      send().catch(error => {
+        const owner = clientWithBackupKey(client, error)
+        if (owner === null) throw error
+        client = owner
+        return send()
+      })
+    if (file === '-') {
+      const response = await request()
+      return sendToStdout(response, options, io, client)
+    }
     const saved = await save(file, options, request, io)
     await show(output, asJson(saved), () => describe(saved))
     conclude(saved.verdict, `${saved.file} was kept, but`, io)

@@ -27,10 +27,10 @@ export class MemberImports {
     private readonly userId: number,
   ) {}
 
-  /** null for admins and managers, even with a narrowed token, and where anonymous callers may write. */
+  /** null for admins and managers, even with a narrowed token, and for anonymous callers. */
   static of(access: Access): MemberImports | null {
-    const { caller, isOpen, service } = access
-    if (caller === null || isOpen) return null
+    const { caller, service } = access
+    if (caller === null) return null
     const { id, role } = service.identities.user(caller.user.id) ?? caller.user
     return rolePermissions[role].has('update') ? null : new MemberImports(access, id)
   }
@@ -38,7 +38,7 @@ export class MemberImports {
   /** A stored import runs with the rights of the user who uploaded it, even if an admin applies it. */
   static ofCommand(access: Access, command: ImportRun): MemberImports | null {
     const own = MemberImports.of(access)
-    if (own !== null || command.type !== 'import.apply' || access.isOpen) return own
+    if (own !== null || command.type !== 'import.apply') return own
     const { internal, identities } = access.service
     const authorId = internal.store.reads.imports.import(command.uid)?.userId ?? null
     const author = authorId === null ? null : identities.user(authorId)

@@ -48,7 +48,7 @@ function seenOf({ rights, service }: Access, change: Change): Change | null {
 
 async function requireMayUndo(access: Access, last: Change): Promise<void> {
   const { caller, rights, service } = access
-  if (rights === null || rights.permits('update') || access.isOpen) return
+  if (rights === null || rights.permits('update')) return
   const { revision, origin } = last
   const [first = last] = iterateChangesOf(service.internal.store, revision)
   // No team member sees the event of a rename, and a NAT link is restored without being seen.

@@ -60,7 +60,7 @@ export async function undoRevision<Answer>(
   // The whole state: all that the steps touch is shown to the caller, and the ledger checks each step.
   const { store } = access.service.internal
   const { rest: changes, steps: natSteps } = await changesOf(access, store, revision)
-  const checksRole = !access.isOpen && !access.rights?.isConfined
+  const checksRole = !access.rights?.isConfined
   if (isRestorableDeletion(changes)) {
     if (checksRole) await access.require('update')
     return submit({ type: 'deletion.undo', revision })

@@ -3,6 +3,7 @@
 
 import { createHash, randomBytes } from 'node:crypto'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Test } from 'tap'
@@ -15,8 +16,9 @@ import { tryRestore } from '../../../../src/node/index.js'
 import { SCHEMA_VERSION } from '../../../../src/store/index.js'
 import { openDatabase } from '../../../../src/store/open.js'
 import { Harness } from '../../../http/harness.js'
+import { withServer } from '../../../programs/with-server.js'
 import { dataDirectoryAfter, STATE_FILE } from '../../../store/check/damaged-state.js'
-import { genesis } from '../../../store/support.js'
+import { genesis, temporaryDirectory } from '../../../store/support.js'
 import { fakeSnapshot } from '../../../support/fake-snapshot.js'
 import { misplacing } from '../../../support/misplaced.js'
 import { openGateway } from '../../../support/store-gateway.js'
@@ -33,7 +35,9 @@ async function stateAfter(t: Test, commands: readonly Command[], sql = ''): Prom
 
 async function setUp(t: Test, ownState?: Buffer, version?: number) {
   const state = ownState ?? (await stateAfter(t, []))
-  const harness = await new Harness(await openGateway(t, version)).start()
+  const harness = await new Harness(await openGateway(t, version)).start({
+    dataDirectory: temporaryDirectory(t),
+  })
   const directory = mkdtempSync(join(tmpdir(), 'ipam-backup-'))
   t.teardown(async () => {
     await harness.server.close()
@@ -69,6 +73,18 @@ async function ipam(
   const code = await runProgram(createProgram(io, localCommands), args, io)
   return { code, out, err, bytes: Buffer.concat(bytes) }
 }
+
+t.test('a server that names the data directory of a node does not get its key', async t => {
+  const { harness, file } = await setUp(t)
+  const refusal = await harness.call('GET', '/api/v1/backup')
+  const tokens: unknown[] = []
+  const impostor = createServer(({ headers }, response) => {
+    tokens.push(headers.authorization)
+    response.writeHead(401).end(refusal.text)
+  })
+  await withServer(impostor, url => ipam(harness, ['backup', file, '--server', url]))
+  t.strictSame(tokens, [undefined])
+})
 
 t.test('prints the log position of the backup and its SHA-256', async t => {
   const { harness, file, directory } = await setUp(t)

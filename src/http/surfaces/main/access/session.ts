@@ -113,7 +113,7 @@ function sessionAnswer(call: Call, user: User | null, headers: string[] = []) {
   const provider = presentProvider(call)
   const body: Static<typeof Session> = {
     user: user === null ? null : presentUser(user),
-    confined: !isOpenTo(call) && rights?.isConfined === true,
+    confined: rights?.isConfined === true,
     grants: presentGrants(call, rights?.allowances('view') ?? []),
     open: isOpenTo(call),
     local_only: isLocal(call) && options.listen.every(({ host }) => isLoopback(host)),

@@ -48,7 +48,8 @@ export const noteCheckedBackup = defineRoute({
   description:
     "`ipam backup` does this. The values are those that it prints with `--json`, and the cluster's status then shows the backup as checked.",
   permission: 'admin',
-  guarded: true,
+  signedIn: true,
+  takesBackupKey: true,
   body: Type.Object(
     {
       cluster_uuid: Type.String({ maxLength: 64 }),

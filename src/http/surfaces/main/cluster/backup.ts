@@ -20,8 +20,9 @@ const backup = defineRoute({
   description:
     "A line of JSON (index, term, cluster, time, SHA-256), then an SQLite database, then checksums. By default it includes every write acknowledged before the request; level=none uses this node's local state. One backup at a time per node. Until an upgrade is final, the backup is converted so that the older release can restore it. If that fails, it is sent unconverted, with the warning `backup-not-converted` in the IPAM-Warnings header.",
   permission: 'admin',
-  // Clients on other machines need an admin token, even if anonymous access is allowed.
-  guarded: true,
+  // A backup contains the password hashes.
+  signedIn: true,
+  takesBackupKey: true,
   reads: 'in-handler',
   query: Type.Object({}),
   sends: ['Content-Disposition', 'IPAM-Warnings'],

@@ -82,7 +82,6 @@ const watchRoute: Route = defineRoute({
 /** Like the list of users, security events need an admin even with `auth.core: open`. @throws ApiError 401, 403 */
 function requireAdmin({ access }: Call): void {
   if (access.caller === null) throw unauthorized('admin')
-  access.isOpen = false
   if (access.rights?.permits('admin')) return
   throw new ApiError(
     403,
