@@ -19,6 +19,7 @@ import {
 } from '../../../src/raft/index.js'
 import { currentDatabasePath } from '../../../src/store/directory-layout.js'
 import { assertRoomToConvert, convertState, NoRoomError } from '../../../src/store/index.js'
+import { withDatabase } from '../../../src/store/open.js'
 import {
   createAllocation,
   createNetwork,
@@ -188,6 +189,26 @@ t.test('a newer entry is refused, although it is not committed', async t => {
     directory,
     RegExp(`The log has an entry of command version ${COMMAND_VERSION}`),
   )
+})
+
+t.test('a value that the older schema has no place for is never lost', async t => {
+  const directory = await heldNode(t)
+  const databasePath = stateOf(directory)
+  withDatabase(databasePath, 'write', db => {
+    const columns = db
+      .prepare<[], { name: string; type: string }>(
+        `SELECT name, type FROM pragma_table_info('api_tokens') WHERE "notnull"`,
+      )
+      .all()
+    // Every number is 1, so the row has `is_login`, which the previous release lacks.
+    const values = columns.map(({ type }) => (type === 'TEXT' ? "'[]'" : 1))
+    db.exec(`INSERT INTO api_tokens (${columns.map(({ name }) => name)}) VALUES (${values})`)
+  })
+  await assertRefused(t, directory, /cannot read: tokens of ipam login.* \(1\)/)
+  const conversion = { directory, databasePath, schema: PREVIOUS_RELEASE.schema }
+  await t.rejects(convertState(conversion), /differs from the original/)
+  t.equal(stateOf(directory), databasePath)
+  t.strictSame(readdirSync(join(directory, 'state')), ['0-0'])
 })
 
 t.test('a converted copy replaces the state, and has the same data', async t => {

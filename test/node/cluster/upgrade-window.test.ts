@@ -4,7 +4,7 @@ import { COMMAND_VERSION_MIN } from '../../../src/ledger/index.js'
 import { PREVIOUS_RELEASE } from '../../../src/lib/index.js'
 import { assertUpgradeWindow } from '../../../src/node/cluster/upgrade-window.js'
 import { createStateFolder, setCurrentDatabase } from '../../../src/store/directory-layout.js'
-import { readOfflineState } from '../../../src/store/index.js'
+import { readOfflineState, SCHEMA_VERSION } from '../../../src/store/index.js'
 import { migrate } from '../../../src/store/migrations/index.js'
 import { openDatabase } from '../../../src/store/open.js'
 import { temporaryDirectory } from '../../store/support.js'
@@ -43,6 +43,15 @@ t.test('a member of the previous release is refused unless its upgrade is final'
   t.throws(() => start(held), TOO_OLD)
   const finalised = await directoryWith(t, final)
   t.doesNotThrow(() => start(finalised))
+})
+
+t.test('a node that restarts while it replays an old log is not refused', async t => {
+  const directory = await directoryWith(t, {
+    schema: SCHEMA_VERSION,
+    commandVersion: 6,
+    members: 3,
+  })
+  t.doesNotThrow(() => start(directory))
 })
 
 t.test('a standalone node and an empty directory need no confirmation', async t => {

@@ -69,11 +69,8 @@ const createWebhook = defineRoute({
     }
     const { result, headers } = await submitOrReplay(call, plan, body)
     const { webhook } = expectResult(result, 'webhook')
-    // The command line's CSV has the order of the fields, in which later ones must come last.
-    const shown = Object.entries(schemas.Webhook.toObject(webhook, call))
-    const firstLaterField = shown.findIndex(([name]) => name === 'stopped_reason')
-    shown.splice(firstLaterField, 0, ['secret_key', secretOf(call, webhook.id)])
-    const response = JSON.stringify(Object.fromEntries(shown))
+    const shown = schemas.Webhook.toObject(webhook, call)
+    const response = JSON.stringify({ ...shown, secret_key: secretOf(call, webhook.id) })
     headers.push('Location', `${PATH}/${formatId.other('webhook', webhook.id)}`, ...noStoreHeaders)
     return { status: 201, body: response, headers }
   },
