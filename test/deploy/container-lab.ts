@@ -1,6 +1,7 @@
 // The machine on which the manual's procedures for Compose and Kubernetes run: three network namespaces for containers,
 // and a shell in which `docker` or `kubectl` is answered by the test.
 import { spawn } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -28,7 +29,7 @@ export type Invocation = {
 /** @returns the standard output @throws if the command fails */
 export type Simulator = (invocation: Invocation) => Promise<string | Buffer>
 
-/** `slot` is the index of the network namespace, from 0 to 2. */
+/** `slot` is the index of the network namespace, from 0. */
 export type ContainerSpec = ContainerOptions & { readonly image: string; readonly slot: number }
 
 export class ContainerLab {
@@ -39,16 +40,19 @@ export class ContainerLab {
   readonly #t: Test
   readonly #root: string
   readonly #hosts: Host[] = []
+  /** The namespace of the bridge that connects the slots. */
+  readonly #hub: Host
 
-  private constructor(t: Test) {
+  private constructor(t: Test, hub: Host) {
     this.#t = t
+    this.#hub = hub
     this.#root = temporaryDirectory(t)
   }
 
   /** @param names the host name of each slot */
   static async open(t: Test, names: readonly string[]): Promise<ContainerLab> {
-    const lab = new ContainerLab(t)
     const hub = await Host.open()
+    const lab = new ContainerLab(t, hub)
     t.teardown(() => Promise.all([hub, ...lab.#hosts].map(host => host.close())))
     await hub.ip('link add name lan up type bridge')
     for (const slot of names.keys()) {
@@ -103,6 +107,23 @@ export class ContainerLab {
 
   async waitUntilReady(slot: number): Promise<void> {
     await until(`node ${slot + 1} is ready`, () => this.curl(slot, '/readyz'))
+  }
+
+  /** @returns the packets that have crossed the bridge during `action`, as Latin-1 text. The first two slots must run. */
+  async capture(action: () => Promise<unknown>): Promise<string> {
+    const file = join(this.#root, `${randomUUID()}.pcap`)
+    const tcpdump = this.#hub.start(`tcpdump -i lan -n -U -B 32768 -Z root -w ${file}`)
+    await until('tcpdump listens', () => tcpdump.output().includes('listening on'))
+    await action()
+    // Once this unencrypted request is in the file, so is everything before it.
+    const marker = randomUUID()
+    await (this.#hosts[0] as Host).run(`curl -s http://192.0.2.2:8080/healthz?${marker}`)
+    await until('the capture is complete', () => readFileSync(file).includes(marker))
+    tcpdump.child.kill('SIGINT')
+    await tcpdump.exited
+    if (!tcpdump.output().includes('\n0 packets dropped by kernel'))
+      throw new Error(`the capture is incomplete: ${tcpdump.output()}`)
+    return readFileSync(file, 'latin1')
   }
 
   /** Puts a program on the shell's PATH that passes each call to `simulate`. */
