@@ -1,5 +1,6 @@
 # Three nodes and a balancer on one machine: docker compose -f deploy/docker/compose.yaml up -d
 # Beforehand, once: echo "IPAM_SECRET=$(head -c 32 /dev/urandom | base64)" > deploy/docker/.env
+# The nodes encrypt the traffic between them with that secret. Clients connect without TLS.
 # For upgrades, backups and secret rotation, see docs/operate/compose.md.
 name: ipam
 

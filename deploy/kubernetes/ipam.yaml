@@ -2,6 +2,7 @@
 # Beforehand, once:
 #   kubectl create secret generic ipam --from-literal=cluster.secret="$(head -c 32 /dev/urandom | base64)" \
 #     --from-literal=admin.password="$(head -c 12 /dev/urandom | base64)"
+# The nodes encrypt the traffic between them with cluster.secret. Clients connect without TLS.
 # For upgrades, backups and secret rotation, see docs/operate/kubernetes.md.
 apiVersion: v1
 kind: ConfigMap

@@ -122,7 +122,7 @@ export type Config = {
   readonly httpTls: CertificatePaths | null
   /** Path of the CA of which clients need a certificate; null if they need none. */
   readonly clientCa: string | null
-  /** Without these and `authority`, peer connections are unencrypted. */
+  /** Without these and `authority`, peer connections are encrypted with a key from the secret. */
   readonly peerTls: CertificatePaths | null
 }
 
