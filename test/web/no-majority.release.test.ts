@@ -21,6 +21,8 @@ t.test('with two of three nodes dead', { skip: noBrowser }, async t => {
   await world.put(`api/v1/networks/${id}/dhcp`, { ranges: [] })
   const anna = { username: 'anna', email: 'anna@example.com', role: 'member' }
   await world.post('api/users', { ...anna, password: PASSWORD })
+  await world.post('api/users', { ...anna, username: 'ben', password: PASSWORD })
+  await world.signIn((await world.open(t)).context(), 'ben')
   const scope = { vrf: 'default', cidr: '10.89.0.0/24' }
   await world.post('api/v1/grants', { user: 'anna', level: 'view', scope })
   const member = await world.openAs(t, 'anna', 'overview')
@@ -97,6 +99,18 @@ t.test('with two of three nodes dead', { skip: noBrowser }, async t => {
     await visitor.getByText('Nobody can sign in now, because the cluster has no quorum').waitFor()
     t.ok(await visitor.getByRole('button', { name: 'Sign in' }).isEnabled())
   })
+
+  await t.test(
+    'a sign-out deletes the cookie, and says that the session is not revoked',
+    async t => {
+      const leaving = await world.openAs(t, 'ben', 'overview')
+      await leaving.getByRole('button', { name: 'ben' }).click()
+      await leaving.getByRole('menuitem', { name: 'Sign out' }).click()
+      await leaving.getByText('the cluster could not revoke the session').waitFor()
+      await leaving.getByLabel('User name').waitFor()
+      t.strictSame(await leaving.context().cookies(), [])
+    },
+  )
 
   await t.test('a write says that it cannot be decided, and works once a node is back', async t => {
     await page.getByLabel('Host name').fill('patient')

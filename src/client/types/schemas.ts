@@ -4251,6 +4251,7 @@ export type Team = {
   readonly groups: ReadonlyArray<string>
   readonly created_at: string
   readonly updated_at: string
+  readonly revision: number
   readonly warnings?: ReadonlyArray<Warning> | undefined
 }
 

@@ -1,5 +1,6 @@
 // The HTTP client. It retries while the node is unavailable and prompts for sign-in when the session has expired.
 
+import { queryClient } from './client'
 import { syncClock } from './clock'
 import { recordFirstRevision } from './first-revision'
 import { Refusal, refusalOf } from './refusal'
@@ -216,6 +217,9 @@ async function sendUntilAnswered(
     if (response.ok) recordFirstRevision(response.headers.get('IPAM-Revision'))
     if (isIndexing) indexing.set(false)
     if (response.status === 401 && !isSessionRequest && (await askForSignIn())) continue
+    // The console offers only what the user may do, so the user's role has probably changed.
+    if (response.status === 403 && !isSessionRequest)
+      void queryClient.invalidateQueries({ queryKey: ['session'] }, { cancelRefetch: false })
     return response
   }
 }

@@ -4,44 +4,57 @@ import { useEffect, useRef } from 'react'
 import { t } from '../ui/i18n'
 import { askForSignIn, call, pendingSignIn } from './call'
 import { queryClient } from './client'
+import { isSessionUnrevoked, isSigningOut, isSignOutPending, signOut } from './sign-out'
+import { makeStore } from './store'
 import type { Permission, Session } from './types'
 
 const sessionKey = ['session']
-const GRANTS_POLL_MS = 15_000
+const POLL_MS = 15_000
+const untilReload = new Promise<never>(() => {})
+
+/** Set once the page's data must no longer be shown, because it belongs to another user or role. */
+export const isReloading = makeStore(false)
 
 export function useSession(): Session | undefined {
   return useQuery({
     queryKey: sessionKey,
     queryFn: ({ signal }) => readSession(signal),
     staleTime: Number.POSITIVE_INFINITY,
+    // Somebody else may have signed in through another tab, which shares the cookie.
+    refetchOnWindowFocus: 'always',
   }).data
 }
 
 /** For code outside components. */
 export const knownSession = () => queryClient.getQueryData<Session>(sessionKey)
 
-/** The change feed tells nobody of their own grants, so ask now and then, and read all again when they differ. */
-export function useFreshGrants(): void {
+/** The change feed tells nobody of their own role or grants, so ask now and then, and read all again when they differ. */
+export function useFreshRights(): void {
   const session = useSession()
-  const hasGrants = session !== undefined && (session.confined || session.grants.length > 0)
+  const isSignedIn = Boolean(session?.user)
   useEffect(() => {
-    if (!hasGrants) return
+    if (!isSignedIn) return
     const refresh = () =>
       queryClient.refetchQueries({ queryKey: sessionKey }, { cancelRefetch: false })
-    const timer = setInterval(refresh, GRANTS_POLL_MS)
+    const timer = setInterval(refresh, POLL_MS)
     return () => clearInterval(timer)
-  }, [hasGrants])
+  }, [isSignedIn])
   const grants = session && JSON.stringify(session.grants)
   const known = useRef(grants)
   useEffect(() => {
-    if (known.current !== undefined && known.current !== grants)
+    if (known.current !== undefined && known.current !== grants) {
+      // Otherwise, a page would first show its cached data when it is opened again.
+      queryClient.removeQueries({ type: 'inactive' })
       void queryClient.invalidateQueries()
+    }
     known.current = grants
   }, [grants])
 }
 
 /** If the session has expired, opens the sign-in dialog over the page, so unsaved input is kept. */
 async function readSession(signal: AbortSignal): Promise<Session> {
+  if (isSignOutPending() && !isSigningOut.get()) await signOut()
+  if (isSigningOut.get()) return untilReload
   const previous = knownSession()
   const current = await call(
     { method: 'GET', path: '/api/v1/session' },
@@ -52,32 +65,39 @@ async function readSession(signal: AbortSignal): Promise<Session> {
   )
   // `open` means that the node allows access without sign-in, so the user need not sign in again.
   const hasEnded = previous?.user && !current.user && !current.open
-  if (!hasEnded || !(await askForSignIn())) return current
+  if (!hasEnded || !(await askForSignIn())) return adopt(current)
   return knownSession() ?? current
 }
 
 /** @throws Refusal with the node's error message */
 export async function signIn(username: string, password: string): Promise<void> {
   const body = { username, password }
-  queryClient.setQueryData(
-    sessionKey,
-    await call(
-      { method: 'POST', path: '/api/v1/session', body },
-      {
-        isSessionRequest: true,
-        // Who is not signed in cannot read the cluster's status, so no banner says it.
-        withoutMajority: t('signInNeedsMajority'),
-      },
-    ),
+  const session = await call(
+    { method: 'POST', path: '/api/v1/session', body },
+    {
+      isSessionRequest: true,
+      // Who is not signed in cannot read the cluster's status, so no banner says it.
+      withoutMajority: t('signInNeedsMajority'),
+    },
   )
+  queryClient.setQueryData(sessionKey, await adopt(session))
+  isSessionUnrevoked.set(false)
   // Resumes the requests that are waiting for the user to sign in, if any.
   pendingSignIn.get()?.(true)
 }
 
-export async function signOut(): Promise<void> {
-  await call({ method: 'DELETE', path: '/api/v1/session' }, { isSessionRequest: true })
-  // Reload, so none of the user's data stays in this tab.
-  location.assign(document.baseURI)
+/**
+ * Reloads the page if the user or the role has changed. Cached data, selections, notices with an Undo and requests that
+ * wait for a sign-in all belong to the former user, and a reload is the one way to drop every one of them.
+ * @returns the session, but never if the page reloads
+ */
+async function adopt(next: Session): Promise<Session> {
+  const former = knownSession()?.user
+  const isSame = former?.username === next.user?.username && former?.role === next.user?.role
+  if (!former || isSame) return next
+  isReloading.set(true)
+  location.reload()
+  return untilReload
 }
 
 /** Whether the current user has this permission. */

@@ -1,6 +1,7 @@
 import { lazy, type ReactNode, Suspense, useEffect } from 'react'
 import { subscribeToChanges } from '../api/live'
-import { useFreshGrants, useSession } from '../api/session'
+import { isReloading, useFreshRights, useSession } from '../api/session'
+import { isSessionUnrevoked, isSigningOut } from '../api/sign-out'
 import { t, useLanguage } from '../ui/i18n'
 import { Loading } from '../ui/Loading'
 import { useLocation } from '../ui/route'
@@ -23,12 +24,22 @@ export function App(): ReactNode {
   const hasAccess = session !== undefined && (session.user !== null || session.open)
   // Subscribe to live updates.
   useEffect(() => (hasAccess ? subscribeToChanges() : undefined), [hasAccess])
-  useFreshGrants()
+  useFreshRights()
+  const isLeaving = isSigningOut.use()
+  const isOutdated = isReloading.use()
+  const isUnrevoked = isSessionUnrevoked.use()
   if (firstSegment === 'shared')
     return (
       <Suspense>
         <SharedPage key={language} token={token} />
       </Suspense>
+    )
+  if (isOutdated) return null
+  if (isLeaving)
+    return (
+      <main className="sign-in">
+        <p role="status">{t('signingOut')}</p>
+      </main>
     )
   // The session is still loading. `ConnectionBanner` shows a banner if the node or the cluster does not respond.
   if (!session)
@@ -41,6 +52,11 @@ export function App(): ReactNode {
   return (
     // The key remounts everything when the language changes, including memoized rows.
     <div className="whole" key={language}>
+      {isUnrevoked && (
+        <p className="silent" role="alert">
+          {t('sessionNotRevoked')}
+        </p>
+      )}
       {hasAccess ? (
         <Frame>
           <Page />

@@ -6,7 +6,7 @@ import {
   TextInput,
   type TextInputProps,
 } from '@mantine/core'
-import { type FormEvent, type ReactNode, useContext, useId, useRef } from 'react'
+import { type FormEvent, type ReactNode, useContext, useEffect, useId, useRef } from 'react'
 import { FormButtons, textOf, useSubmit } from '../ui/Form'
 import { PreviewWarnings } from '../ui/Warnings'
 import { FieldErrorContext, fieldErrorOf } from './field-error'
@@ -27,6 +27,8 @@ type Props = {
   ) => Promise<unknown>
   /** What `send` would send. The form then shows the node's warnings or refusal before it is confirmed. */
   readonly preview?: WritesOf | undefined
+  /** Is given the fields as the form first shows them, to tell later which of them the user has changed. */
+  readonly onOpen?: (readField: FieldReader) => void
   /** The submit button's label. */
   readonly button: ReactNode
   readonly onCancel?: () => void
@@ -39,6 +41,12 @@ type Props = {
 export function Form(props: Props): ReactNode {
   const { send, preview, button, onCancel, className, others, children } = props
   const form = useRef<HTMLFormElement>(null)
+  const onOpen = useRef(props.onOpen)
+  useEffect(() => {
+    if (!onOpen.current || !form.current) return
+    const data = new FormData(form.current)
+    onOpen.current(name => textOf(data, name))
+  }, [])
   // Only `run` is used, which takes its own task, so the hook's default task is empty.
   const { refusal: lastRefusal, isBusy, run, cancel: withdraw } = useSubmit(async () => {})
   const { shown, onChange, confirms } = usePreview(form, preview, isBusy)

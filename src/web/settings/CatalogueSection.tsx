@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
-import type { ReactNode } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import type { Entered } from '../api/request'
 import { useHasPermission } from '../api/session'
 import { Confirm } from '../parts/Confirm'
@@ -59,19 +59,13 @@ export function CatalogueSection<Row extends Entry, Body>({
   const row = rows?.find(({ id }) => String(id) === selectedId)
   const isGone = rows && !row && selectedId !== '' && selectedId !== 'new'
   const close = (): void => navigate(`settings/${to}`)
-  const save = async (readField: FieldReader): Promise<void> => {
-    await (row ? catalogue.change(row, read(readField)) : catalogue.create(read(readField)))
-    close()
-  }
   const remove = async (): Promise<void> => {
     if (row) await catalogue.remove(row)
     close()
   }
   const panel = mayChange && (row || selectedId === 'new') && (
     <Panel key={selectedId} title={row ? nameOf(row) : labels.add} onClose={close}>
-      <Form send={save} button={t(row ? 'save' : 'create')}>
-        {fields(row)}
-      </Form>
+      <EntryForm row={row} catalogue={catalogue} fields={fields} read={read} onSaved={close} />
       {row && details?.(row)}
       {row && (
         <Confirm
@@ -108,5 +102,37 @@ export function CatalogueSection<Row extends Entry, Body>({
         />
       )}
     </SummaryPage>
+  )
+}
+
+type FormProps<Row extends Entry, Body> = Pick<
+  Props<Row, Body>,
+  'catalogue' | 'fields' | 'read'
+> & {
+  readonly row: Row | undefined
+  readonly onSaved: () => void
+}
+
+function EntryForm<Row extends Entry, Body>(props: FormProps<Row, Body>): ReactNode {
+  const { catalogue, fields, read, onSaved } = props
+  // The fields keep the values with which they were opened, even if the list is read again.
+  const [row] = useState(props.row)
+  const opened = useRef<Entered<Body>>(null)
+  const save = async (readField: FieldReader): Promise<void> => {
+    const entered = read(readField)
+    if (row && opened.current) await catalogue.change(row, opened.current, entered)
+    else await catalogue.create(entered)
+    onSaved()
+  }
+  return (
+    <Form
+      send={save}
+      onOpen={readField => {
+        opened.current = read(readField)
+      }}
+      button={t(row ? 'save' : 'create')}
+    >
+      {fields(row)}
+    </Form>
   )
 }

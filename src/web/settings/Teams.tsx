@@ -2,12 +2,13 @@ import type { ReactNode } from 'react'
 import { GrantsOf } from '../access/GrantLines'
 import { call } from '../api/call'
 import type { Api } from '../api/types'
+import { withListChanges } from '../parts/changed-fields'
 import { Field } from '../parts/Form'
 import { readWholeList } from '../parts/useData'
 import { t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { CatalogueSection } from './CatalogueSection'
-import { Catalogue } from './catalogue'
+import { Catalogue, type Entry } from './catalogue'
 import type { SectionProps } from './SettingsPage'
 
 export const teams = new Catalogue<Api.Team, Api.NewTeam>({
@@ -16,11 +17,28 @@ export const teams = new Catalogue<Api.Team, Api.NewTeam>({
   bodyOf: ({ name, description, users, groups }) => ({ name, description, users, groups }),
   list: signal => readWholeList({ path: '/api/v1/teams' }, signal),
   create: body => call({ method: 'POST', path: '/api/v1/teams', body }),
-  change: (params, body) => call({ method: 'PATCH', path: '/api/v1/teams/{id}', params, body }),
+  change: changeTeam,
   removalPath: '/api/v1/teams/{id}',
   // Its grants would not come back.
   isRemovalFinal: true,
 })
+
+/** The API replaces whole lists, which would bring back a member whom somebody else has removed since `before`. */
+async function changeTeam(
+  params: Entry,
+  changes: Api.TeamPatch,
+  before: Api.TeamPatch,
+): Promise<Api.Team> {
+  const path = '/api/v1/teams/{id}'
+  const current = await call({ method: 'GET', path, params })
+  const { users, groups } = changes
+  const body = {
+    ...changes,
+    ...(users && { users: withListChanges(current.users, before.users ?? [], users) }),
+    ...(groups && { groups: withListChanges(current.groups, before.groups ?? [], groups) }),
+  }
+  return call({ method: 'PATCH', path, params, body }, { ifMatch: current.revision })
+}
 
 const split = (text: string, separator: RegExp): string[] =>
   text

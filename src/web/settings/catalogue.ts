@@ -3,6 +3,7 @@
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Entered, Request } from '../api/request'
+import { changedFields } from '../parts/changed-fields'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
 
@@ -18,8 +19,9 @@ type Definition<Row extends Entry, Body> = {
   readonly bodyOf: (row: Row) => NoInfer<Body>
   readonly list: (signal: AbortSignal) => Promise<Row[]>
   readonly create: (body: Body) => Promise<Row>
-  readonly change: (params: Entry, body: Body) => Promise<Row>
-  /** By default, a change is undone by sending the former row. */
+  /** @param changes only the fields that differ from `before` */
+  readonly change: (params: Entry, changes: Partial<Body>, before: Partial<Body>) => Promise<Row>
+  /** By default, a change is undone by sending the former values of the changed fields. */
   readonly undoChange?: (before: Row, after: Row) => Promise<unknown>
   /** Whether the creation did more than deleting the row would take back. */
   readonly isCreationFinal?: (row: Row) => boolean
@@ -48,12 +50,17 @@ export class Catalogue<Row extends Entry, Body> {
     await this.#announce(t('itemCreated', { name: nameOf(created) }), undo)
   }
 
-  async change(row: Row, changes: Entered<Body>): Promise<void> {
-    const { change, nameOf, bodyOf, undoChange } = this.#rows
+  /** @param opened what the form held before the user edited it */
+  async change(row: Row, opened: Entered<Body>, entered: Entered<Body>): Promise<void> {
+    const { change, nameOf, undoChange } = this.#rows
     const params = { id: row.id }
-    const changed = await change(params, changes as Body)
+    const before = opened as Partial<Body>
+    const after = entered as Partial<Body>
+    const changes = changedFields(before, after)
+    if (Object.keys(changes).length === 0) return
+    const changed = await change(params, changes, before)
     await this.#announce(t('itemSaved', { name: nameOf(changed) }), () =>
-      undoChange ? undoChange(row, changed) : change(params, bodyOf(row)),
+      undoChange ? undoChange(row, changed) : change(params, changedFields(after, before), after),
     )
   }
 

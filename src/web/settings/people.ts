@@ -1,6 +1,6 @@
 // User management actions. They show a one-line notice, with an undo button where possible.
 
-import { call } from '../api/call'
+import { call, callForRevision } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Request } from '../api/request'
 import type { Api } from '../api/types'
@@ -49,11 +49,13 @@ type Changes = Partial<Pick<User, 'email' | 'role' | 'is_active'>> & { readonly 
 
 /** A password change cannot be undone, because the old password is unknown. */
 export async function changeUser(user: User, changes: Changes): Promise<void> {
-  await call({ method: 'PUT', path: '/api/users/{id}', params: { id: user.id }, body: changes })
+  const target = { method: 'PUT', path: '/api/users/{id}', params: { id: user.id } } as const
+  const revision = await callForRevision({ ...target, body: changes })
   const names = Object.keys(changes) as (keyof User)[]
   const before = Object.fromEntries(names.map(name => [name, user[name]]))
   const undo = async (): Promise<void> => {
-    await call({ method: 'PUT', path: '/api/users/{id}', params: { id: user.id }, body: before })
+    // An undo must not give back a role that somebody else has taken away since.
+    await call({ ...target, body: before }, { ifMatch: revision })
     await refresh()
   }
   showNotice(t('userUpdated', { name: user.username }), changes.password ? undefined : undo)

@@ -65,7 +65,7 @@ const ofRegions = (settings: Api.Webhook): Webhook => ({
 export async function changeWebhook(webhook: Webhook, wanted: Settings): Promise<void> {
   const { settings, url } = webhook
   const names = (Object.keys(wanted) as (keyof Settings)[]).filter(
-    name => JSON.stringify(wanted[name]) !== JSON.stringify(settings[name]),
+    name => comparable(wanted[name]) !== comparable(settings[name]),
   )
   // The server needs the URL again for another format.
   if (names.includes('format')) names.push('url')
@@ -79,6 +79,10 @@ export async function changeWebhook(webhook: Webhook, wanted: Settings): Promise
   const undo = canUndo(webhook, names) ? () => patch(settings) : undefined
   showNotice(t('itemSaved', { name: url }), undo)
 }
+
+/** The form lists events in its own order, which is no change. */
+const comparable = (value: unknown): string =>
+  JSON.stringify(Array.isArray(value) ? [...value].sort() : value)
 
 /** The console never learns a webhook's secrets, so it cannot restore them. Nor can it take back resent events. */
 function canUndo(webhook: Webhook, names: readonly (keyof Settings)[]): boolean {

@@ -89,10 +89,13 @@ const endSession = defineRoute({
   id: 'endSession',
   tag,
   summary: 'Sign out',
+  description: 'Deletes the cookie even if its token cannot be revoked, as without a quorum.',
   permission: 'open',
   takes: ['Idempotency-Key'],
   answers: { 204: { description: 'Deletes the cookie; all nodes refuse its token from now on.' } },
   handle: async call => {
+    // An error response deletes the cookie too, so that a browser can sign out while the cluster has no quorum.
+    call.addHeaders(...sessionHeaders(call, null))
     const caller = await sessionCaller(call)
     if (caller?.principal.kind === 'access') {
       const { tokenId } = caller.principal
@@ -103,7 +106,7 @@ const endSession = defineRoute({
         null,
       )
     }
-    return { status: 204, body: null, headers: sessionHeaders(call, null) }
+    return { status: 204, body: null }
   },
 })
 

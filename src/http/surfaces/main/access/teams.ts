@@ -46,6 +46,7 @@ const TeamView = view<Team, Call>('Team', {
   groups: [groups, team => team.groups],
   created_at: timestampField(team => team.createdMs),
   updated_at: timestampField(team => team.updatedMs),
+  revision: [Type.Integer({ description: 'For `If-Match`.' }), team => team.revision],
 })
 
 const listTeams = defineRoute({
