@@ -80,7 +80,8 @@ export const topics: readonly Topic[] = [
         'You sign in through the identity provider; change your password there.',
       'token-malformed':
         'The `Authorization` header does not contain a token issued by this server.',
-      'token-invalid': 'The token is not valid.',
+      'token-invalid':
+        'The token is unknown. An API token may have expired or been revoked, and a token of `ipam login` also ends with a new password.',
       'token-expired': 'The token has expired. Sign in again, or make a new permanent token.',
       'token-revoked':
         "The token was revoked, or the user's password was changed after the token was issued.",
