@@ -21,7 +21,11 @@ t.test('a token works only after a signed-in user confirms link and code', async
   t.equal((await list()).status, 401)
   t.equal(await confirm(reader), 204)
   t.equal(await confirm(await office.token('admin')), 400, 'nobody takes it over')
-  t.match((await list()).json.at(-1), { user: 'reader', description: 'ipam login on laptop' })
+  t.match((await list()).json.at(-1), {
+    user: 'reader',
+    description: 'ipam login on laptop',
+    is_login: true,
+  })
 })
 
 t.test('a permanent token in the session cookie is not exchanged for a session', async t => {
