@@ -1,5 +1,5 @@
 // `ipam login` works at every stage of an upgrade, and its token is marked as a login once the upgrade is final.
-import { callAs } from './signed-in.js'
+import { callAs, signIn } from './signed-in.js'
 import type { NewWrite } from './upgrade-gate.js'
 import { type Site, write } from './upgrade-plan.js'
 
@@ -16,7 +16,10 @@ async function logIn(site: Site): Promise<object> {
   return { status, isLogin: own?.is_login === true }
 }
 
-export async function loginTokens(): Promise<NewWrite[]> {
+export async function loginTokens({ url }: Site): Promise<NewWrite[]> {
+  // A sign-in changes the list of users, so it happens before the lists are recorded.
+  const token = await signIn(url, { username: 'anna', password: 'a long password' })
+  const send = (site: Site) => logIn({ ...site, token })
   const mixed = { status: 200, isLogin: false }
-  return [{ name: 'ipam login', send: logIn, mixed, upgraded: { status: 200, isLogin: true } }]
+  return [{ name: 'ipam login', send, mixed, upgraded: { status: 200, isLogin: true } }]
 }
