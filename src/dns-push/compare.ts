@@ -122,7 +122,9 @@ function compareOwned(current: OwnedSet, wanted: WantedSet | undefined, rules: R
     const row = rowOf('remove', current, 'no longer published')
     return { type, row, owned: current, update: { from: current, to: null } }
   }
-  const owned = { ...current, zone: wanted.zone }
+  // A manager may confirm a name that is already on the server, which needs no update.
+  const isConfirmed = wanted.isByManager === true && hasValues(current, wanted.values)
+  const owned = { ...current, zone: wanted.zone, ...(isConfirmed && { isByManager: true }) }
   const sent = (result: Result, reason: string): Step => ({
     type,
     row: rowOf(result, wanted, reason),

@@ -1,4 +1,5 @@
 // Brings one name on the server up to date: query, compare, write the intention, update, and query again.
+
 import {
   type Answer,
   type ByType,
@@ -12,6 +13,7 @@ import {
   type Step,
   typesOf,
 } from './compare.js'
+import { type Checked, checkOwners, takesName } from './foreign-owners.js'
 import type { Reply } from './nsupdate-process.js'
 import type { PushState } from './push-state.js'
 import { keyOf, RECORD_TYPES, type RecordType } from './record-set.js'
@@ -22,13 +24,19 @@ import type { Updater } from './updater.js'
 const ATTEMPTS_MAX = 3
 
 export type Tools = {
-  readonly records: Pick<ServerRecords, 'address' | 'lookUp' | 'findZone'>
+  readonly records: Pick<ServerRecords, 'address' | 'lookUp' | 'listAt' | 'findZone'>
   /** null in a dry run. */
   readonly updater: Pick<Updater, 'send'> | null
   readonly state: PushState
 }
 
 export type Job = Omit<Facts, 'answers'> & { readonly name: string; readonly rules: Rules }
+
+type Seen = {
+  readonly answers: ByType<Answer>
+  readonly zone: string | undefined
+  readonly isUnused: boolean
+}
 
 /** Which answers are suspected of coming from a wildcard. */
 type Suspects = 'foreign' | 'all' | 'none'
@@ -55,11 +63,12 @@ export async function pushName(job: Job, tools: Tools): Promise<Row[]> {
   let failedScript = ''
   absoluteName(name)
   for (let attempt = 1; ; attempt++) {
-    const { answers, zone } = await observe(job, tools, suspects)
-    const steps = compareName({ ...job, answers }, job.rules)
+    const seen = await observe(job, tools, suspects)
+    const { steps, absences } = await plan(job, seen, suspects, tools)
     if (updater === null || steps.every(step => step.update === undefined))
       return settle(job, steps, tools)
-    const script = updateScript(zone ?? (await records.findZone(name)), name, steps)
+    const zone = seen.zone ?? (await records.findZone(name))
+    const script = updateScript(zone, name, steps, absences)
     if (script === failedScript || attempt > ATTEMPTS_MAX) {
       const reason = 'the server has other records at this name, which this command did not write'
       return settle(job, failed(steps, 'conflict', reason), tools)
@@ -81,14 +90,23 @@ export async function pushName(job: Job, tools: Tools): Promise<Row[]> {
   }
 }
 
-async function observe(
+async function plan(
   job: Job,
-  tools: Tools,
+  seen: Seen,
   suspects: Suspects,
-): Promise<{ answers: ByType<Answer>; zone: string | undefined }> {
+  { records }: Tools,
+): Promise<Checked> {
+  const steps = compareName({ ...job, answers: seen.answers }, job.rules)
+  if (!steps.some(takesName)) return { steps, absences: [] }
+  const zone = seen.zone ?? (await records.findZone(job.name))
+  const claim = { ...job, zone, isUnused: seen.isUnused, trustsAnswers: suspects === 'none' }
+  return checkOwners(claim, steps, records)
+}
+
+async function observe(job: Job, tools: Tools, suspects: Suspects): Promise<Seen> {
   const { name, wanted, owned } = job
   // An alias is looked for first, because the server would follow it when asked for another type.
-  const { answer: alias, zone } = await tools.records.lookUp(name, 'CNAME')
+  const { answer: alias, zone, isUnused = false } = await tools.records.lookUp(name, 'CNAME')
   const types: readonly RecordType[] = 'CNAME' in wanted ? RECORD_TYPES : typesOf(job)
   const answers: { [Type in RecordType]?: Answer } = {}
   for (const type of alias ? (['CNAME'] as const) : types.filter(one => one !== 'CNAME')) {
@@ -98,7 +116,7 @@ async function observe(
     const mayBeWildcard = isSuspect && (await matchesWildcard(name, type, answer, tools))
     answers[type] = { mayBeWildcard, ...answer }
   }
-  return { answers, zone }
+  return { answers, zone, isUnused }
 }
 
 /** A name that does not exist is covered by the same wildcard as its sibling `*`. */

@@ -16,8 +16,14 @@ export function keyOf({ name, type }: Pick<RecordSet, 'name' | 'type'>): string 
   return `${name} ${type}`
 }
 
-/** `zone` is the zone in ipam that publishes the set. */
-export type WantedSet = RecordSet & { readonly zone: string }
+export type WantedSet = RecordSet & {
+  /** The zone in ipam that publishes the set. */
+  readonly zone: string
+  /** Whether a manager of the zone chose the name. If the node or the state does not tell, it counts as a member's. */
+  readonly isByManager?: boolean
+  /** The addresses of the other family that the set's hosts have under this name, whether or not ipam publishes them. */
+  readonly otherAddresses?: readonly string[]
+}
 
 /** Everything that the zones publish at one revision. */
 export type WantedSnapshot = {

@@ -18,6 +18,15 @@ export type Lookup = {
   readonly answer: Answer | undefined
   /** The server's zone for the name, if the response tells it. */
   readonly zone: string | undefined
+  /** True if the name does not exist, and no wildcard answers for it. */
+  readonly isUnused?: boolean
+}
+
+/** `address` is null unless the type is A or AAAA. `data` only serves to compare two records. */
+export type ServerRecord = {
+  readonly type: string
+  readonly address: string | null
+  readonly data: string
 }
 
 export class ServerRecords {
@@ -56,7 +65,26 @@ export class ServerRecords {
     ) as { data: string; ttl?: number }[]
     const values = [...new Set(records.map(({ data }) => canonical(type, data)))].sort()
     const answer = values.length === 0 ? undefined : { values, ttl: records[0]?.ttl ?? 0 }
-    return { answer, zone: zoneIn(response, name) }
+    const isUnused = answer === undefined && response.rcode === 'NXDOMAIN'
+    return { answer, zone: zoneIn(response, name), isUnused }
+  }
+
+  /** The records of all types, which may come from a wildcard. @throws NameError, ServerUnreachableError */
+  async listAt(name: string): Promise<ServerRecord[]> {
+    const found = new Map<string, ServerRecord>()
+    // A server may answer ANY with only one type (RFC 8482), so the most important types are asked for by name.
+    for (const queryType of ['CNAME', 'ANY', 'A', 'AAAA', 'MX'] as QueryType[]) {
+      const { answers = [], rcode } = await this.#ask(name, queryType)
+      for (const record of answers.filter(one => one.name.toLowerCase() === name)) {
+        const { type, data } = record as { type: string; data: unknown }
+        const address = type === 'A' || type === 'AAAA' ? canonical(type, String(data)) : null
+        const text = address ?? JSON.stringify(data)
+        found.set(`${type} ${text}`, { type, address, data: text })
+      }
+      const isAlias = queryType === 'CNAME' && found.size > 0
+      if (isAlias || rcode === 'NXDOMAIN') break
+    }
+    return [...found.values()]
   }
 
   /** The server's zones may be cut differently from ipam's. @throws NameError, ServerUnreachableError */

@@ -1,7 +1,9 @@
 // Writes the update of one name in the language of nsupdate.
+
 import { isIPv4, isIPv6 } from 'node:net'
 import { hasValues, type Step } from './compare.js'
 import { NameError } from './errors.js'
+import type { Absence } from './foreign-owners.js'
 import { RECORD_TYPES, type RecordSet } from './record-set.js'
 
 const NAME = /^(?=.{1,253}$)(\*|[a-z0-9_/-]{1,63})(\.[a-z0-9_/-]{1,63})*$/
@@ -17,10 +19,17 @@ export function absoluteName(name: string): string {
  * The server applies all of it or nothing, and only if its records are still those that were compared.
  * @throws NameError
  */
-export function updateScript(zone: string, name: string, steps: readonly Step[]): string {
+export function updateScript(
+  zone: string,
+  name: string,
+  steps: readonly Step[],
+  absences: readonly Absence[] = [],
+): string {
   const owner = absoluteName(name)
   const updates = steps.flatMap(step => step.update ?? [])
-  const lines = [`zone ${absoluteName(zone)}`, ...absenceLines(owner, steps)]
+  const absent = new Set(absenceLines(owner, steps))
+  for (const set of absences) absent.add(`prereq nxrrset ${absoluteName(set.name)} ${set.type}`)
+  const lines = [`zone ${absoluteName(zone)}`, ...absent]
   for (const { from } of updates)
     for (const data of dataOf(from)) lines.push(`prereq yxrrset ${owner} ${data}`)
   for (const { from, to } of updates) {

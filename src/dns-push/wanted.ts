@@ -111,12 +111,21 @@ function replaceSets(
   for (const type of RECORD_TYPES) {
     const key = keyOf({ name, type })
     const found = sets.find(set => set.type === type)
-    const set =
-      found === undefined ? null : { zone, name, type, ttl: found.ttl, values: found.values }
+    const set = found === undefined ? null : { zone, name, type, ...contentsOf(found) }
     if (JSON.stringify(set) === JSON.stringify(copy.get(key) ?? null)) continue
     if (set === null) copy.delete(key)
     else copy.set(key, set)
     differences.push([key, set])
   }
   return differences
+}
+
+function contentsOf(set: Api.RecordSet): Omit<WantedSet, 'zone' | 'name' | 'type'> {
+  const { ttl, values, by_manager: isByManager, other_addresses: otherAddresses = [] } = set
+  return {
+    ttl,
+    values,
+    ...(isByManager && { isByManager }),
+    ...(otherAddresses.length > 0 && { otherAddresses }),
+  }
 }

@@ -22,6 +22,7 @@ async function add(t: Test, reply: Reply, appears: boolean): Promise<unknown[]> 
   let present: Answer | undefined
   const records = {
     address: '127.0.0.1',
+    listAt: async () => [],
     findZone: async () => ZONE,
     lookUp: async (name: string, type: string) => ({
       zone: ZONE,

@@ -9,6 +9,11 @@ import {
 
 export const ZONE = 'corp.example'
 
+/** A set whose name a manager chose. */
+export function managersSet(text: string): WantedSet {
+  return { ...wantedSet(text), isByManager: true }
+}
+
 export function wantedSet(text: string, ttl = 60): WantedSet {
   const [label, type, ...values] = text.split(' ')
   return { zone: ZONE, name: `${label}.${ZONE}`, type: type as RecordType, ttl, values }

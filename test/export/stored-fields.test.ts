@@ -31,7 +31,8 @@ const tables: Fates = {
 /** For every record. A field that is exported under its own name needs no line. */
 const common: Fates = {
   ids: 'id revision block_id uid strategy_revision',
-  origins: 'created_ms updated_ms allocated_ms creator_id created_by created_by_name allocated_by',
+  origins:
+    'created_ms updated_ms allocated_ms creator_id created_by created_by_name allocated_by named_by',
   parts: 'details',
   vrf: 'vrf_id',
   network: 'network_id',

@@ -29,6 +29,7 @@ import { largeChanges } from './golden-chapters/large-changes.js'
 import { earlierLoginTokens, loginTokens } from './golden-chapters/login-tokens.js'
 import { lostNames } from './golden-chapters/lost-names.js'
 import { movedSites, moves, natUndo, settingsLeft } from './golden-chapters/moves.js'
+import { nameOwners } from './golden-chapters/name-owners.js'
 import { nameSources } from './golden-chapters/name-sources.js'
 import { nonVoters } from './golden-chapters/non-voters.js'
 import { optionTexts } from './golden-chapters/option-texts.js'
@@ -131,6 +132,7 @@ function record(): readonly ApplyEntry[] {
   largeChanges(script)
   webhookOptions(script, users)
   sources(script)
+  nameOwners(script)
   return script.entries
 }
 

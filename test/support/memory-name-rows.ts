@@ -19,6 +19,16 @@ export function memoryNameRows(
     claimsNamed: key => allocations().filter(claim => claimKey(claim) === key),
     claimsBelow: (key, afterKey = '') =>
       below(allocations(), claimKey, key).filter(claim => claimKey(claim) > afterKey),
+    claimsNamedByOthers: (networkId, first, last, userIds) =>
+      allocations()
+        .filter(claim => claim.networkId === networkId && claimKey(claim) !== '')
+        .filter(claim => first <= claim.first && claim.first <= last)
+        .filter(
+          ({ details, creatorId }) =>
+            details?.dhcp ||
+            details?.namedBy !== undefined ||
+            (creatorId !== undefined && !userIds.includes(creatorId)),
+        ),
     recordsNamed: key => records().filter(record => recordKey(record) === key),
     briefsNamed: key => records().filter(record => recordKey(record) === key),
     recordsBelow: key => below(records(), recordKey, key),

@@ -3383,6 +3383,8 @@ export type RecordSet = {
   readonly type: 'A' | 'AAAA' | 'CNAME' | 'PTR'
   readonly ttl: number
   readonly values: ReadonlyArray<string>
+  readonly by_manager: boolean
+  readonly other_addresses: ReadonlyArray<string>
 }
 
 export type RecordSetChanges = {

@@ -4,7 +4,7 @@ import type { Sentences } from './sentences.js'
 
 const reasons: { readonly [Reason in NameObstacle]: string } = {
   reserved: 'it is the name of a zone or a name server, or one that other programs trust',
-  taken: 'a record or an address that you may not edit has it',
+  taken: "a record or somebody else's address has it",
   wildcard: 'a wildcard record answers for it',
   crowded: 'too many addresses or records have that name',
 }

@@ -4,6 +4,7 @@ import { byValue, since } from '../declarations/command.js'
 import {
   HOLDER_VERSION,
   HOST_VERSION,
+  NAME_OWNER_VERSION,
   NAME_SOURCE_VERSION,
   PROMISE_VERSION,
   TTL_RIGHTS_VERSION,
@@ -13,6 +14,7 @@ import {
   customFieldChanges,
   flag,
   maybe,
+  number,
   oneOf,
   text,
   texts,
@@ -51,6 +53,8 @@ export const factFields = {
   ttlZoneId: since(TTL_RIGHTS_VERSION, maybe(count)),
   /** For imports. An edit that lacks it takes the mark away, as somebody has then made the host their own. */
   nameFrom: since(NAME_SOURCE_VERSION, maybe(oneOf(nameSources))),
+  /** For undo, which brings a host name back with its author. It is not checked, so no request may set it. */
+  namedBy: since(NAME_OWNER_VERSION, number),
 }
 
 /**
@@ -75,6 +79,7 @@ export const singleLineFacts: {
     | 'ttlCapped'
     | 'ttlZoneId'
     | 'nameFrom'
+    | 'namedBy'
   >]: {
     readonly name: string
     readonly charactersMax: number

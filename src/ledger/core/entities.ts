@@ -199,6 +199,8 @@ export const AllocationDetails = record({
   ttlZoneId: optional(count),
   /** Absent unless an import gave it its host name, and only the files of a site have changed it since. */
   nameFrom: optional(notInHistory(oneOf(nameSources))),
+  /** Who chose its host name, if that was not its creator: see `nameAuthorOf`. */
+  namedBy: optional(number),
 })
 export type AllocationDetails = RecordOf<typeof AllocationDetails>
 

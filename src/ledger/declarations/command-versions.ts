@@ -239,3 +239,9 @@ export const SOURCE_VERSION = 20
 
 /** From this version, a token of `ipam login` is marked as such, and ends with its user's sessions. */
 export const LOGIN_TOKEN_VERSION = 21
+
+/**
+ * From this version, a host owns its full name even where the zone does not cover it, an allocation stores who chose
+ * its name, and a member's name is checked again when somebody else's command brings it into a zone.
+ */
+export const NAME_OWNER_VERSION = 21

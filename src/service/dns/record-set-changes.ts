@@ -1,15 +1,20 @@
 // Finds in the history which names of some zones have changed, and reads their present record sets. The work depends on
 // the number of changes, and not on the size of the zones.
+import { isDeepStrictEqual } from 'node:util'
 import {
   addressBits,
   type Change,
   cidrContains,
   cidrsOfZone,
   DamagedHistoryError,
+  dnsNameOf,
+  fqdnOf,
+  type HostNameRule,
   type Image,
   parseCidr,
   recordsOf,
   reverseNameOf,
+  withBothRecords,
   type Zone,
   type ZoneView,
 } from '../../ledger/index.js'
@@ -18,7 +23,14 @@ import type { ChangePosition, Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { WHOLE_REVISION } from '../history/changes/position.js'
 import { publisherOf } from './history-records.js'
-import { type NameSets, requireWholeZone, setsAt, withoutScope } from './record-sets.js'
+import {
+  type NameSets,
+  requireWholeZone,
+  type SetTerms,
+  setsAt,
+  setTermsOf,
+  withoutScope,
+} from './record-sets.js'
 
 /**
  * A place in the history (a revision, and a change within it), followed by the revision and time of the newest change
@@ -34,6 +46,7 @@ type ChangesRequest = {
   readonly zones: readonly string[]
   readonly since: string | undefined
   readonly leases: boolean
+  readonly rule: HostNameRule
 }
 
 type Progress = {
@@ -61,7 +74,7 @@ export function readRecordSetChanges(access: Access, request: ChangesRequest): R
     since !== null &&
     since.revision <= revision &&
     zones.every(({ floor }) => floor <= since.revision)
-  const progress = isUsable ? follow(whole, zones, since, request.leases) : null
+  const progress = isUsable ? follow(whole, zones, since, setTermsOf(access, request)) : null
   const { state, reached, names } = progress ?? { state: 'reset', reached: now, names: [] }
   const position = formatPosition(reads, reached)
   return { zones: zones.map(({ name }) => name), revision, position, state, names }
@@ -72,7 +85,7 @@ function follow(
   { view, service }: Access,
   zones: readonly Zone[],
   since: ChangePosition,
-  leases: boolean,
+  terms: SetTerms,
 ): Progress | null {
   const { reads } = view
   const changes = changesAfter(reads, since)
@@ -82,11 +95,11 @@ function follow(
   const zoneIds = new Set(zones.map(({ id }) => id))
   const names = new Map<string, NameSets>()
   for (const [index, change] of changes.entries()) {
-    if (affectsManyNames(change, zones)) return null
-    for (const name of namesIn(change, reads.zones(), leases)) {
+    if (affectsManyNames(change, zones) || mayChangeManagers(change, zoneIds)) return null
+    for (const name of namesIn(change, reads.zones(), terms.leases)) {
       const zone = reads.zones().longestFor(name)
       if (zone !== null && zoneIds.has(zone.id) && !names.has(name))
-        names.set(name, setsAt(reads, zone, name, leases))
+        names.set(name, setsAt(reads, zone, name, terms))
     }
     const isLate = index + 1 < changes.length && clock.monotonicMs() > deadlineMs
     if (isLate || index + 1 === CHANGES_MAX)
@@ -123,6 +136,24 @@ function affectsManyNames(
   return !hasSamePlace && images.some(image => zones.some(zone => overlaps(zone, image)))
 }
 
+/** Whether a set is a manager's depends on the present rights of the user who chose its name. */
+function mayChangeManagers(
+  { entity, before, after }: Change,
+  zoneIds: ReadonlySet<number>,
+): boolean {
+  if (entity === 'grant')
+    return [before, after].some(
+      image =>
+        image?.scope_kind === 'zone' &&
+        image.level === 'manage' &&
+        zoneIds.has(Number(image.scope_id)),
+    )
+  if ((entity !== 'user' && entity !== 'team') || before === null) return false
+  return ['role', 'groups', 'user_ids'].some(
+    field => !isDeepStrictEqual(before[field], after?.[field]),
+  )
+}
+
 function overlaps(zone: Zone, network: Image): boolean {
   const cidr = parseCidr(String(network.cidr))
   if (isFailure(cidr) || network.vrf_id !== zone.vrfId) return false
@@ -141,6 +172,9 @@ function* namesIn(
     const isLeftOut = !leases && image.dhcp === true && image.is_named !== true
     if (host === null || host.hostname === null || isLeftOut) continue
     for (const { name } of recordsOf(host, zones, () => false)) yield name
+    // An address that the zone does not publish can still be the other address of a host that it does.
+    const fullName = fqdnOf(withBothRecords(host), zones) ?? dnsNameOf(host.hostname)
+    if (fullName !== null) yield fullName
     // The host may have had a PTR record that a zone added since then would hide.
     const reverseName = reverseNameOf({ ...host, prefixLength: addressBits(host.family) })
     if (zones.longestFor(reverseName)?.vrfId === host.vrfId) yield reverseName

@@ -1,9 +1,11 @@
 // Reads the address, PTR and CNAME record sets of a zone as the DNS server answers them, for a client that copies them
 // to another server. Such a client deletes what is missing, so a caller gets either the whole zone or a refusal.
+
 import { isDhcpMarker } from '../../import/index.js'
 import {
   type Allocation,
   cidrsOfZone,
+  type HostNameRule,
   hasClientsName,
   isReverseName,
   keyOfName,
@@ -18,6 +20,7 @@ import { Refused } from '../refusals.js'
 import { searchTerms } from '../search/search-terms.js'
 import { visitInSlices } from '../time-slicer.js'
 import { NameRecords } from './name-records.js'
+import { type OwnerTerms, ownerOfSet, type SetOwner } from './set-owners.js'
 import { readPublishedNames } from './zone-names.js'
 import { requireZone } from './zones.js'
 
@@ -25,7 +28,7 @@ export const RECORD_SET_TYPES = ['A', 'AAAA', 'CNAME', 'PTR'] as const
 /** A zone is read first by the ids of its records, and then by the ids of its hosts. */
 export const PAGE_START_PATTERN = '^(records|hosts)-\\d{1,15}$'
 
-type RecordSet = {
+type RecordSet = SetOwner & {
   readonly type: (typeof RECORD_SET_TYPES)[number]
   readonly ttl: number
   readonly values: readonly string[]
@@ -39,11 +42,14 @@ export type NameSets = {
   readonly isComplete: boolean
 }
 
+export type SetTerms = OwnerTerms & { readonly leases: boolean }
+
 type PageRequest = {
   readonly zone: string
   readonly start: string | undefined
   readonly limit: number
   readonly leases: boolean
+  readonly rule: HostNameRule
 }
 type NamePage = { readonly names: readonly string[]; readonly next: string | null }
 
@@ -56,7 +62,8 @@ export async function readRecordSetPage(
   const whole = withoutScope(access)
   const page = await readNames(whole, zone, request)
   const names: NameSets[] = []
-  const read = (name: string) => names.push(setsAt(whole.view.reads, zone, name, request.leases))
+  const terms = setTermsOf(access, request)
+  const read = (name: string) => names.push(setsAt(whole.view.reads, zone, name, terms))
   await visitInSlices(whole, new Set(page.names), read, 1)
   requireWholeZone(access, request.zone)
   return { names, next: page.next }
@@ -106,8 +113,16 @@ export function withoutScope(access: Access): Access {
   return access.service.as(access.client, access.timeoutMs)
 }
 
+export function setTermsOf(
+  access: Access,
+  { leases, rule }: Pick<SetTerms, 'leases' | 'rule'>,
+): SetTerms {
+  return { leases, rule, isVisible: ({ id }) => access.view.reads.allocation(id) !== null }
+}
+
 /** A name that is delegated, or that belongs to a more specific zone, has no sets. */
-export function setsAt(reads: Reads, zone: Zone, name: string, leases: boolean): NameSets {
+export function setsAt(reads: Reads, zone: Zone, name: string, terms: SetTerms): NameSets {
+  const { leases } = terms
   const reader = leases ? new NameRecords(reads, zone) : new RecordsWithoutLeases(reads, zone)
   const isOwn =
     reads.zones().longestFor(name)?.id === zone.id && reader.delegationAbove(name).length === 0
@@ -115,11 +130,12 @@ export function setsAt(reads: Reads, zone: Zone, name: string, leases: boolean):
   const isDelegated = name !== zone.name && records.some(({ type }) => type === 'NS')
   // Another DHCP server may register its clients' names here by dynamic update.
   const isLeftOut = !leases && records.some(isDhcpMarker)
-  const sets = isDelegated || isLeftOut ? [] : groupByType(records, zone)
+  const groups = isDelegated || isLeftOut ? [] : groupByType(records, zone)
+  const sets = groups.map(set => ({ ...set, ...ownerOfSet(reads, name, set.type, terms) }))
   return { zone: zone.name, name, sets, isComplete: reader.isComplete }
 }
 
-function groupByType(records: readonly ZoneEntry[], zone: Zone): RecordSet[] {
+function groupByType(records: readonly ZoneEntry[], zone: Zone): Omit<RecordSet, keyof SetOwner>[] {
   return RECORD_SET_TYPES.flatMap(type => {
     const ofType = records.filter(record => record.type === type)
     const [first] = ofType

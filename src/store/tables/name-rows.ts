@@ -1,6 +1,7 @@
 // Finds live claims and DNS records by the key of their name. In the SQL, status 0 is live.
 import {
   type Allocation,
+  addressToBytes,
   type DnsRecord,
   keyOfName,
   NAMESAKES_MAX,
@@ -23,6 +24,7 @@ export class SqliteNameRows implements NameRows {
   readonly recordCount: NameRows['recordCount']
   readonly zoneIdsWithRecords: NameRows['zoneIdsWithRecords']
   readonly otherClaimsNamed: NameRows['otherClaimsNamed']
+  readonly claimsNamedByOthers: NameRows['claimsNamedByOthers']
   readonly recordsTo: NameRows['recordsTo']
   readonly hasType: NameRows['hasType']
   readonly hasCname: NameRows['hasCname']
@@ -61,6 +63,20 @@ export class SqliteNameRows implements NameRows {
     this.otherClaimsNamed = (keys, id) => {
       const [key = '', otherKey = ''] = keys
       return key < otherKey ? others(key, id, otherKey, id) : others(otherKey, id, key, id)
+    }
+    // For the places of `dhcp` and `namedBy`, see `detailsToRaw`.
+    const byOthers = db
+      .prepare(
+        `SELECT ${ALLOCATION_COLUMNS} FROM claims INDEXED BY claims_by_address
+         WHERE network_id = ? AND first BETWEEN ? AND ? AND status = 0 AND name_key IS NOT NULL
+         AND (details ->> '$[7]' IS NOT NULL OR details ->> '$[20]' IS NOT NULL
+           OR (creator_id IS NOT NULL AND creator_id NOT IN (SELECT value FROM json_each(?))))`,
+      )
+      .raw()
+    this.claimsNamedByOthers = (networkId, first, last, userIds) => {
+      const span = [addressToBytes(first), addressToBytes(last)]
+      const rows = byOthers.all(networkId, ...span, JSON.stringify(userIds)) as AllocationRaw[]
+      return rows.map(allocationFromRaw)
     }
     const withData = reader.select<[number, string, number]>(
       'INDEXED BY dns_records_by_data WHERE type = ? AND data = ? ORDER BY id LIMIT ?',

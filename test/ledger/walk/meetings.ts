@@ -127,6 +127,7 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   "a source's run: allocation.released": ['import.advance'],
   'an undo brought back the network of a source': ['import.advance'],
   'a member brought back a network': ['deletion.undo'],
+  "a zone did not publish a member's name": ['zone.update'],
   "a member's address got the name of another's host": [
     'allocation.create',
     'allocation.restore',

@@ -38,6 +38,7 @@ import { withNameSource } from '../dns/name-source.js'
 import { decideAddressRecord, decidePublication } from '../dns/published-names.js'
 import { warnIfTtlCapped, withTtlRights } from '../dns/ttl-rights.js'
 import type { Allocation } from '../entities.js'
+import { withNameAuthor } from '../hosts/name-author.js'
 import { changesNothing } from '../no-change.js'
 import { warnOfReferencesLeft } from '../references/reference-warnings.js'
 import {
@@ -107,7 +108,8 @@ export function changeAllocation(
   const publication = decideAddressRecord(context, withName, old)
   if (isFailure(publication)) return publication
   const withTtlCap = withTtlRights(context, withNaming(withName, publication ?? {}), old, set)
-  const updated = withNameSource(context, old, withTtlCap, set)
+  const withAuthor = withNameAuthor(context, withTtlCap, old, set)
+  const updated = withNameSource(context, old, withAuthor, set)
   // A DHCP client may use the address for as long as it was promised, even if the MAC address or settings change.
   const after = changesDhcpHost ? withPromisesPreserved(context, old, updated) : updated
   const decision = saveIfChanged(context, 'allocation.updated', old, after)
@@ -153,7 +155,7 @@ export function renewAllocation(
   const renewed = withExpiry(context, existing, ttlMs === null ? null : context.timeMs + ttlMs)
   warnOfEarlierExpiry(context, existing, renewed)
   return saveIfChanged(context, 'allocation.renewed', existing, {
-    ...renewed,
+    ...withNameAuthor(context, renewed, existing),
     revision: context.revision,
   })
 }

@@ -27,6 +27,7 @@ import { decidePublication } from '../dns/published-names.js'
 import { warnIfTtlCapped, withTtlRights } from '../dns/ttl-rights.js'
 import type { Allocation } from '../entities.js'
 import { claimText } from '../history/images.js'
+import { withNameAuthor } from '../hosts/name-author.js'
 import { warnOfReferencedChoice } from '../references/chosen-warning.js'
 import { warnOfRecordsTo } from '../references/reference-warnings.js'
 import { checkSharing, endHold, replaceAllocation, saveIfChanged } from './allocation-changes.js'
@@ -253,7 +254,10 @@ export function reuseHolderAllocation(
   const allocation =
     requestedExpiryMs === null || renewed.expiresMs === existing.expiresMs
       ? existing
-      : replaceAllocation(context, 'allocation.renewed', existing, { ...renewed, revision })
+      : replaceAllocation(context, 'allocation.renewed', existing, {
+          ...withNameAuthor(context, renewed, existing),
+          revision,
+        })
   warnOfEarlierExpiry(context, existing, allocation)
   return answer({ type: 'allocation', allocation, repeated: true })
 }
@@ -318,7 +322,8 @@ export function claimChosenAddresses(
   if (facts.holder !== undefined) created.holders = [facts.holder]
   if (former?.holders !== undefined) created.holders = former.holders
   const hasNewTtl = former === undefined && facts.details?.customFields.dns_ttl !== undefined
-  const allocation = hasNewTtl ? withTtlRights(context, created, null, facts) : created
+  const named = facts.hostname === null ? created : withNameAuthor(context, created, former ?? null)
+  const allocation = hasNewTtl ? withTtlRights(context, named, null, facts) : named
   if (chosen.isReferenced) warnOfReferencedChoice(context, node.network, chosen)
   rows.insertAllocation(allocation)
   context.space.claim(node, chosen)

@@ -46,7 +46,7 @@ export const NO_HOST: HostFacts = {
 }
 
 /** Lists and custom fields are empty; everything else is null. */
-const EMPTY_DETAILS = Object.fromEntries(
+export const EMPTY_DETAILS = Object.fromEntries(
   AllocationDetails.fields
     .filter(([, { isOptional }]) => !isOptional)
     .map(([name, { form }]) => {

@@ -12,8 +12,7 @@ import type { Allocation } from '../entities.js'
 import { spendReads } from '../read-budget.js'
 import { displaceClients } from './lease-names.js'
 import { NameCache } from './name-cache.js'
-import { keysOf } from './name-rule.js'
-import { keyOfName } from './names.js'
+import { keyOfName, keysOf } from './names.js'
 import { fqdnOf, NAMESAKES_MAX } from './published.js'
 
 /** If at least this many other allocations have the name, name queries are cached for the command's later steps. */

@@ -5,8 +5,7 @@ import { useOfAddress } from '../../space/networks/address-use.js'
 import { relatedNetworksOf } from '../../space/networks/tree-queries.js'
 import type { CommandContext } from '../command-context.js'
 import type { Allocation } from '../entities.js'
-import { keysOf } from './name-rule.js'
-import { cidrOfReverseName, isReverseName, keyOfName } from './names.js'
+import { cidrOfReverseName, isReverseName, keyOfName, keysOf } from './names.js'
 import { NAMESAKES_MAX, type PublishedRecord, recordsOf } from './published.js'
 
 export type HostsAt = {

@@ -11,15 +11,8 @@ import type { CommandContext } from '../command-context.js'
 import { shareMac } from '../dhcp/host.js'
 import { isClientNamed } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
-import {
-  areDualStackPair,
-  isTaken,
-  isTrustedLabel,
-  keysOf,
-  obstacleTo,
-  readNameUse,
-} from './name-rule.js'
-import { keyOfName } from './names.js'
+import { areDualStackPair, isTaken, isTrustedLabel, obstacleTo, readNameUse } from './name-rule.js'
+import { keyOfName, keysOf } from './names.js'
 import { fqdnOf, NAMESAKES_MAX, type Publisher } from './published.js'
 
 const HOST_LABEL = /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/
@@ -66,7 +59,7 @@ function rivalsOf(
   const use = readNameUse(context, name)
   const isRival = (other: Allocation) => other.id !== wish.id && !areDualStackPair(wish, other)
   const mayJoin = (other: Allocation) => !isRival(other) || yields(other)
-  const isBarred = hasIt ? isTaken(use, mayJoin) : obstacleTo(context, use, mayJoin) !== null
+  const isBarred = hasIt ? isTaken(use, mayJoin) : obstacleTo(context, wish, use, mayJoin) !== null
   return isBarred ? null : use.namesakes.filter(isRival)
 }
 

@@ -1,12 +1,15 @@
-// The rule for which names DHCP clients and members may publish in DNS. They may not publish a name that would change
-// the answers for somebody else, or one that other programs trust, such as `wpad`. The rule reads a bounded number of
-// rows, however many allocations have the name.
+// Reads who uses a full name, and applies the rule in name-obstacles.ts for a member or a DHCP client. It reads a
+// bounded number of rows, however many allocations have the name.
 
+import { NAME_OWNER_VERSION } from '../../declarations/command-versions.js'
+import type { ZoneView } from '../../features/dns/zone-table.js'
 import type { CommandContext } from '../command-context.js'
 import { shareMac } from '../dhcp/host.js'
 import type { Allocation } from '../entities.js'
+import { fullNameOf, hostNameRuleIn, hostReadsOf, isLease } from '../hosts/host-names.js'
 import { spendReads } from '../read-budget.js'
-import { keyOfName } from './names.js'
+import { drawsTraffic, obstacleIn, wildcardsAbove } from './name-obstacles.js'
+import { keyOfName, keysOf } from './names.js'
 import {
   fqdnOf,
   NAMESAKES_MAX,
@@ -18,60 +21,77 @@ import {
 /** Browsers, mail clients and Windows trust any host whose name starts with one of these labels. */
 const TRUSTED_LABELS = ['localhost', 'wpad', 'isatap', 'autodiscover']
 
-/** These record types only describe a name, and do not direct traffic anywhere. */
-const DESCRIBING_TYPES = 'TXT CAA SSHFP TLSA HINFO LOC RP SPF DHCID'.split(' ')
-
 /** The records and allocations that currently use a fully qualified name. */
 export type NameUse = {
   readonly name: string
-  /** Whether the name has a record that directs traffic, which is any type except the `DESCRIBING_TYPES`. */
+  /** The zones under which the name was read. They differ from the ledger's while a change of zones is planned. */
+  readonly zones: ZoneView
+  /** Whether the name has a record that directs traffic, as `drawsTraffic` defines it. */
   readonly hasRecord: boolean
   /** The allocations that publish it. */
   readonly namesakes: readonly Allocation[]
+  /** The hosts that have the name, but whose addresses its zone does not cover. */
+  readonly uncovered: readonly Allocation[]
   /** False if the read limit was reached, so that the name may have further uses. */
   readonly isComplete: boolean
 }
 
-export function readNameUse(context: CommandContext, name: string): NameUse {
+export function readNameUse(
+  context: CommandContext,
+  name: string,
+  zones: ZoneView = context.state.zones,
+): NameUse {
   const hasRecord = hasRecordAt(context, name)
-  const use = { name, hasRecord: hasRecord === true, namesakes: [] as Allocation[] }
+  const namesakes: Allocation[] = []
+  const uncovered: Allocation[] = []
+  const use = { name, zones, hasRecord: hasRecord === true, namesakes, uncovered }
+  const reads = context.version < NAME_OWNER_VERSION ? null : hostReadsOf(context, zones)
   let readCount = 0
   for (const key of keysOf(name))
     for (const other of (context.nameCache ?? context.rows.names).claimsNamed(key)) {
       spendReads(context, 'names', 1)
-      if (fqdnOf(withBothRecords(other), context.state.zones) === name) use.namesakes.push(other)
+      if (fqdnOf(withBothRecords(other), zones) === name) namesakes.push(other)
+      else if (reads !== null && !isLease(other) && fullNameOf(other, reads) === name)
+        uncovered.push(other)
       if (++readCount === NAMESAKES_MAX) return { ...use, isComplete: false }
     }
   return { ...use, isComplete: hasRecord !== null }
 }
 
-/** The index keys to search for a name. A host name may be stored fully qualified, or as only its first label. */
-export function keysOf(name: string): string[] {
-  return name.includes('.') ? [keyOfName(name), name.slice(0, name.indexOf('.'))] : [name]
-}
-
 /**
- * Returns the reason why the name may not be published, or null if it may.
+ * Returns the reason why the claimant may not publish the name, or null if it may.
  * @param mayShareName whether the requester may use the name even though the given allocation has it too
  */
 export function obstacleTo(
   context: CommandContext,
+  claimant: Publisher,
   use: NameUse,
   mayShareName: (other: Allocation) => boolean,
 ): NameObstacle | null {
-  const { name } = use
-  if (isReserved(context, name)) return 'reserved'
-  if (isTaken(use, mayShareName)) return 'taken'
-  if (!use.isComplete) return 'crowded'
-  return use.namesakes.length === 0 && isUnderWildcard(context, name) ? 'wildcard' : null
+  return obstacleIn({
+    isReserved: isReserved(context, use),
+    hasOtherOwner:
+      isTaken(use, mayShareName) || !uncoveredOwners(context, claimant, use).every(mayShareName),
+    isComplete: use.isComplete,
+    hasOwnAddress: use.namesakes.length > 0,
+    isUnderWildcard: () => isUnderWildcard(context, use),
+  })
 }
 
+function uncoveredOwners(context: CommandContext, claimant: Publisher, use: NameUse): Allocation[] {
+  if (use.uncovered.length === 0) return []
+  // A host that got the name in this command must not hide the owner, because a later step could rename it again.
+  const isFresh = ({ revision }: Allocation): boolean => revision === context.revision
+  // A lease is no host in the inventory, so it gives no right to replace one.
+  const published = use.namesakes.filter(other => !isLease(other))
+  const settled = [...published, ...use.uncovered.filter(host => !isFresh(host))]
+  const owners = hostNameRuleIn(context, use.zones).uncoveredOwners(use.name, claimant, settled)
+  return [...owners, ...use.uncovered.filter(isFresh)]
+}
+
+/** Considers only what DNS already answers with. */
 export function isTaken(use: NameUse, mayShareName: (other: Allocation) => boolean): boolean {
   return use.hasRecord || !use.namesakes.every(mayShareName)
-}
-
-export function drawsTraffic(type: string): boolean {
-  return !DESCRIBING_TYPES.includes(type)
 }
 
 export function isTrustedLabel(label: string): boolean {
@@ -83,24 +103,18 @@ export function areDualStackPair(a: Publisher, b: Publisher): boolean {
   return a.family !== b.family && shareMac(a, b)
 }
 
-function isReserved({ rows, state: { zones } }: CommandContext, name: string): boolean {
+function isReserved({ rows, state }: CommandContext, { name, zones }: NameUse): boolean {
   return (
     isTrustedLabel(name.split('.', 1)[0] ?? '') ||
     zones.byName(name) !== null ||
     zones.isNameServer(name) ||
-    (zones.hasType(rows.names, 'NS') && rows.names.recordsTo('NS', name, 1).length > 0)
+    (state.zones.hasType(rows.names, 'NS') && rows.names.recordsTo('NS', name, 1).length > 0)
   )
 }
 
-/**
- * Whether a wildcard record may cover the name. A wildcard directly below the zone's apex is ignored, because it would
- * otherwise block every name in the zone.
- */
-function isUnderWildcard(context: CommandContext, name: string): boolean {
-  const apexLength = (context.state.zones.longestFor(name)?.name ?? name).length
-  for (let rest = name; rest.length > apexLength; rest = rest.slice(rest.indexOf('.') + 1))
-    if (rest !== name && hasRecordAt(context, `*.${rest}`) !== false) return true
-  return false
+function isUnderWildcard(context: CommandContext, { name, zones }: NameUse): boolean {
+  const apex = zones.longestFor(name)?.name ?? name
+  return wildcardsAbove(name, apex).some(wildcard => hasRecordAt(context, wildcard) !== false)
 }
 
 /** Whether the name has a record that directs traffic; null if the read limit was reached before one was found. */

@@ -32,6 +32,11 @@ export function keyOfName(name: string): string {
   return name.slice(start) + key
 }
 
+/** The index keys to search for a name. A host name may be stored fully qualified, or as only its first label. */
+export function keysOf(name: string): string[] {
+  return name.includes('.') ? [keyOfName(name), name.slice(0, name.indexOf('.'))] : [name]
+}
+
 /** null unless the host name is a valid DNS name. */
 export function nameKeyOf(hostname: string | null): string | null {
   const name = hostname === null ? null : dnsNameOf(hostname)

@@ -6,8 +6,7 @@ import { formatAddress } from '../../space/address/address-text.js'
 import { placeOf } from '../access/touch-targets.js'
 import type { CommandContext } from '../command-context.js'
 import type { Allocation } from '../entities.js'
-import { keysOf } from './name-rule.js'
-import { isInZone, keyOfName } from './names.js'
+import { isInZone, keyOfName, keysOf } from './names.js'
 import { fqdnOf, NAMESAKES_MAX, overrulesPtr, type PublishedRecord } from './published.js'
 
 /** Call it for a record that the host has begun to publish. */

@@ -1,16 +1,21 @@
 // Prevents DNS name hijacking: a caller who is limited by grants must not be able to direct the traffic for somebody
 // else's name to their own address.
 
-import { PROMISE_VERSION, TTL_RIGHTS_VERSION } from '../../declarations/command-versions.js'
+import {
+  NAME_OWNER_VERSION,
+  PROMISE_VERSION,
+  TTL_RIGHTS_VERSION,
+} from '../../declarations/command-versions.js'
 import { type GrantCheckContext, refuseTouches } from '../access/touch.js'
 import { placeOf } from '../access/touch-targets.js'
 import type { CommandContext } from '../command-context.js'
 import { type Refused, refuse } from '../decision.js'
-import { isClientNamed } from '../dhcp/leases.js'
+import { hasClientsName, isClientNamed } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
+import { hostNameRuleIn } from '../hosts/host-names.js'
 import { dnsOnlyOf } from './name-fields.js'
-import { areDualStackPair, keysOf, type NameUse, obstacleTo, readNameUse } from './name-rule.js'
-import { keyOfName } from './names.js'
+import { areDualStackPair, type NameUse, obstacleTo, readNameUse } from './name-rule.js'
+import { keyOfName, keysOf } from './names.js'
 import { fqdnOf, isUnpublished, type Publisher, recordsOf, withBothRecords } from './published.js'
 
 export type Publication = { readonly unpublished: boolean }
@@ -38,9 +43,7 @@ export function decidePublication(
   const name = publishedName(context, allocation)
   const zone = name === null ? null : state.zones.longestFor(name)
   if (name === null || zone === null) return PUBLISHED
-  const hadName =
-    before?.vrfId === allocation.vrfId &&
-    name === publishedName(context, { ...before, details: null })
+  const hadName = before !== null && hadSameName(context, allocation, before, name)
   if (hadName && !isUnpublished(before)) return PUBLISHED
   const guarded = context as GrantCheckContext
   if (context.version < PROMISE_VERSION)
@@ -56,10 +59,63 @@ export function decidePublication(
   // sharing only a name that a DHCP client chose. Any other name needs permission to edit the other allocation.
   const mayShareName = (other: Allocation) =>
     (isClientNamed(other) && areDualStackPair(allocation, other)) || mayEdit(guarded, other)
-  const reason = refused === null ? obstacleTo(context, use, mayShareName) : 'taken'
+  const reason = refused === null ? obstacleTo(context, allocation, use, mayShareName) : 'taken'
   if (reason === null) return PUBLISHED
   context.warn({ code: 'name-not-published', name, reason })
   return UNPUBLISHED
+}
+
+/**
+ * Like `decidePublication`, for a host that keeps its host name while it is moved or restored. An admin or manager who
+ * does that has not chosen the name, so the rights of its author count.
+ */
+export function decideArrival(
+  context: CommandContext,
+  host: Allocation,
+  before: Allocation | null = null,
+  uses?: Map<string, NameUse>,
+): Publication | Refused {
+  const isCallersChoice = context.rights !== null || context.version < NAME_OWNER_VERSION
+  if (isCallersChoice || isUnpublished(host)) return decidePublication(context, host, before, uses)
+  const name = fqdnOf(withBothRecords(host), context.state.zones)
+  if (name === null || hasClientsName(host)) return PUBLISHED
+  if (before !== null && hadSameName(context, host, before, name)) return PUBLISHED
+  if (hostNameRuleIn(context).isChosenByManager(name, host)) return PUBLISHED
+  const use = uses?.get(name) ?? readNameUse(context, name)
+  uses?.set(name, use)
+  return decideForAuthor(context, host, use)
+}
+
+/** Applies the rights of the member or DHCP client who chose the host's name, and warns if they do not suffice. */
+export function decideForAuthor(
+  context: CommandContext,
+  host: Allocation,
+  use: NameUse,
+): Publication {
+  const rule = hostNameRuleIn(context)
+  const mayShareName = (other: Allocation): boolean =>
+    isClientNamed(host)
+      ? areDualStackPair(host, other)
+      : other.id === host.id || isClientNamed(other) || rule.belongsToAuthor(host, other)
+  const reason = obstacleTo(context, host, use, mayShareName)
+  if (reason === null) return PUBLISHED
+  context.warn({ code: 'name-not-published', name: use.name, reason })
+  return UNPUBLISHED
+}
+
+/** A name that appeared only in a PTR record gives no right to an address record. */
+function hadSameName(
+  context: CommandContext,
+  allocation: Publisher,
+  before: Publisher,
+  name: string,
+): boolean {
+  const former = { ...before, details: null }
+  if (before.vrfId !== allocation.vrfId || name !== publishedName(context, former)) return false
+  const { zones } = context.state
+  const entersZone =
+    fqdnOf(former, zones) === null && fqdnOf(withBothRecords(allocation), zones) !== null
+  return !entersZone || context.version < NAME_OWNER_VERSION
 }
 
 /**

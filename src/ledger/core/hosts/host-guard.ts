@@ -14,7 +14,7 @@ import type { Refusal } from '../outcomes.js'
 import { HISTORY_READS_MAX, READS_MAX, readsSpent, spendReads } from '../read-budget.js'
 import { ansibleSettingsIn, checkSettingsDefined } from './ansible-settings.js'
 import { HostChanges, type Trail, type Written } from './host-changes.js'
-import { HostNameRule, type HostReads, isLease } from './host-names.js'
+import { hostNameRuleIn, isLease } from './host-names.js'
 import { TakeoverCheck } from './takeover-check.js'
 
 type Row = Allocation | Reservation
@@ -134,13 +134,7 @@ function takeoverCheckOf(
   changes: HostChanges,
   userId: number,
 ): TakeoverCheck {
-  const reads: HostReads = {
-    names: context.rows.names,
-    zones: () => context.state.zones,
-    identities: () => context.identities,
-    network: id => context.space.nodeOfClaims(id)?.network ?? null,
-  }
-  return new TakeoverCheck(new HostNameRule(() => reads), userId, {
+  return new TakeoverCheck(hostNameRuleIn(context), userId, context.version, {
     changesOf: revision => historyOf(context, revision),
     replaced: new Map(Array.from(changes.allocations, ([id, { before }]) => [id, before])),
   })

@@ -1,16 +1,19 @@
-// The rule for which addresses may represent a host name. The Ansible inventory, the Prometheus list and dual-stack
-// hosts all use it, so that one team's address cannot replace, join or hide another team's host.
+// The rule for which hosts own a full name, whether or not DNS publishes it, so that one team's address cannot replace,
+// join or hide another team's host. The inventories, dual-stack hosts, the check before a name is published in DNS, and
+// the record sets for `ipam zone push` all use it.
+
 import type { NameRows } from '../../features/dns/entities.js'
 import type { ZoneView } from '../../features/dns/zone-table.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import type { IdentityView } from '../access/identities.js'
 import { rolePermissions } from '../access/identity.js'
 import { placeOfContent } from '../access/places.js'
-import { isClientNamed, isDhcpLease, isImportedLease } from '../dhcp/leases.js'
-import { keysOf } from '../dns/name-rule.js'
-import { dnsNameOf } from '../dns/names.js'
+import type { CommandContext } from '../command-context.js'
+import { hasClientsName, isClientNamed, isDhcpLease, isImportedLease } from '../dhcp/leases.js'
+import { dnsNameOf, keysOf } from '../dns/names.js'
 import { fqdnOf, isUnpublished, withBothRecords } from '../dns/published.js'
 import type { Allocation, Network } from '../entities.js'
+import { ANY_MANAGER, nameAuthorOf, SCOPED_TOKEN } from './name-author.js'
 
 /** The part of the state that the rule reads. */
 export type HostReads = {
@@ -30,7 +33,7 @@ type RuleTerms = {
 /** What the rule needs to know about an address. It is small, because a list holds one for every host. */
 export type Namesake = Pick<Allocation, 'id' | 'vrfId' | 'networkId' | 'family' | 'first'> & {
   readonly creatorId: number | null
-  /** Whether the name's zone covers the address. Only then has the ledger checked the right to the name. */
+  /** Whether the name's zone covers the address. Only then has the ledger checked the name against its other owners. */
   readonly isPublished: boolean
 }
 
@@ -51,6 +54,23 @@ export function asNamesake(address: Allocation, reads: HostReads): Namesake {
   const { id, vrfId, networkId, family, first, creatorId = null } = address
   const isPublished = fqdnOf(withBothRecords(address), reads.zones()) !== null
   return { id, vrfId, networkId, family, first, creatorId, isPublished }
+}
+
+export function hostReadsOf(
+  context: CommandContext,
+  zones: ZoneView = context.state.zones,
+): HostReads {
+  return {
+    names: context.rows.names,
+    zones: () => zones,
+    identities: () => context.identities,
+    network: id => context.space.nodeOfClaims(id)?.network ?? null,
+  }
+}
+
+export function hostNameRuleIn(context: CommandContext, zones?: ZoneView): HostNameRule {
+  const reads = hostReadsOf(context, zones)
+  return new HostNameRule(() => reads)
 }
 
 /** For one request, as it caches the roles of users. */
@@ -92,6 +112,56 @@ export class HostNameRule {
       const order = this.#rankOf(next) - this.#rankOf(best) || next.id - best.id
       return order < 0 ? next : best
     })
+  }
+
+  /**
+   * The hosts outside the zone's networks that would lose the name, or have to share it, if the claimant published it.
+   * In another VRF, only a manager's host counts, because a tenant could otherwise block names in every zone.
+   * @param hosts those with this full name, published or not
+   */
+  uncoveredOwners(
+    name: string,
+    claimant: Pick<Allocation, 'vrfId' | 'family'>,
+    hosts: readonly Allocation[],
+  ): Allocation[] {
+    const namesakes = hosts.map(host => ({ host, ...asNamesake(host, this.reads) }))
+    const published = namesakes.filter(one => one.isPublished)
+    if (published.some(one => one.family === claimant.family)) return []
+    const inVrf = namesakes.filter(one => one.vrfId === claimant.vrfId)
+    const owners = this.representatives(name, inVrf).filter(one => !one.isPublished)
+    const elsewhere = published.length > 0 ? [] : hosts.filter(one => one.vrfId !== claimant.vrfId)
+    return [
+      ...owners.map(({ host }) => host),
+      ...elsewhere.filter(host => this.isChosenByManager(name, host)),
+    ]
+  }
+
+  /** Whether the host's name was chosen by somebody who manages its zone, and who may therefore always publish it. */
+  isChosenByManager(name: string, host: Allocation): boolean {
+    const author = nameAuthorOf(host)
+    if (hasClientsName(host) || author === SCOPED_TOKEN) return false
+    if (author === ANY_MANAGER || this.#isTrusted(author)) return true
+    const zone = this.reads.zones().longestFor(name)
+    const rights = this.reads.identities().rightsOf(author, null)
+    return zone !== null && rights.allows('manage', { zoneId: zone.id })
+  }
+
+  /** Whether the other address is in the hands of whoever chose the host's name, so that the two may share it. */
+  belongsToAuthor(host: Allocation, other: Allocation): boolean {
+    const author = nameAuthorOf(host)
+    const hasSameAuthor = author === nameAuthorOf(other)
+    if (author === SCOPED_TOKEN) return hasSameAuthor && host.creatorId === other.creatorId
+    const userId = author === ANY_MANAGER ? null : author
+    return hasSameAuthor || this.mayEdit(userId, asNamesake(other, this.reads))
+  }
+
+  /** The users whose role lets them publish any name. */
+  trustedUserIds(): number[] {
+    const ids = this.reads
+      .identities()
+      .users()
+      .map(({ id }) => id)
+    return ids.filter(id => this.#isTrusted(id))
   }
 
   /**

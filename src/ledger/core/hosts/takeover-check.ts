@@ -1,8 +1,10 @@
 // Decides whether a change of one address would take over the name of a host that a member may not edit.
 // `HostNameRule` goes by an address's age and creator, so only existing addresses need this check, and not new ones.
+
 import { valueAt } from '../../../lib/index.js'
+import { NAME_OWNER_VERSION } from '../../declarations/command-versions.js'
 import { invalid } from '../decision.js'
-import { keysOf } from '../dns/name-rule.js'
+import { keysOf } from '../dns/names.js'
 import type { Allocation } from '../entities.js'
 import type { Change } from '../history/change.js'
 import type { Refusal } from '../outcomes.js'
@@ -45,6 +47,7 @@ export class TakeoverCheck {
   constructor(
     private readonly rule: HostNameRule,
     private readonly userId: number,
+    private readonly version: number,
     private readonly past: Past,
   ) {
     for (const address of past.replaced.values())
@@ -59,7 +62,9 @@ export class TakeoverCheck {
     const changed = asNamesake(after, reads)
     const wasHostHere = (isLease(after) || !isLease(before)) && before.vrfId === after.vrfId
     const hadName = wasHostHere && fullNameOf(before, reads) === name
-    if (name === null || hadName || changed.isPublished) return null
+    // `decidePublication` has checked a published name, unless a lease had it before it became a host.
+    const becomesHost = isLease(before) && !isLease(after) && this.version >= NAME_OWNER_VERSION
+    if (name === null || hadName || (changed.isPublished && !becomesHost)) return null
 
     const { hosts, isComplete } = this.#namesakesOf(name)
     const others = hosts.filter(({ id, vrfId }) => id !== after.id && vrfId === after.vrfId)
@@ -70,7 +75,9 @@ export class TakeoverCheck {
     const primaries = primariesOf(representatives)
     const displaced = formerPrimaries.filter(one => !primaries.includes(one))
     const affected = others.length === 0 ? [] : [this.rule.ownerAmong(others), ...displaced]
-    if (!affected.every(one => this.rule.mayEdit(this.userId, one))) {
+    const mayAffect = (one: Namesake): boolean =>
+      (changed.isPublished && one.isPublished) || this.rule.mayEdit(this.userId, one)
+    if (!affected.every(mayAffect)) {
       // Many networks have a host with a name such as `gateway`. A member may bring back such a host that they removed,
       // provided that the inventory keeps its addresses for that name.
       const changesInventory = displaced.length > 0 || primaries.includes(changed)

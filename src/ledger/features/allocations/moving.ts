@@ -33,7 +33,7 @@ import { equipmentOf, servingNode } from '../../core/dhcp/served.js'
 import { nodesOnWire } from '../../core/dhcp/shared-wires.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import { fqdnOf } from '../../core/dns/published.js'
-import { decidePublication } from '../../core/dns/published-names.js'
+import { decideArrival } from '../../core/dns/published-names.js'
 import type { Allocation } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import { warnOfReferencedChoice } from '../../core/references/chosen-warning.js'
@@ -89,7 +89,7 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
     checkMayEndHold(context, node, held) ??
     checkArrival(context, node, planned) ??
     checkArrivingHost(context, node, planned, old) ??
-    decidePublication(context, planned, old)
+    decideArrival(context, planned, old)
   if (isFailure(publication)) return publication
 
   warnOfMove(context, old, planned)

@@ -28,8 +28,9 @@ import { checkMayBeStatic } from '../../core/dhcp/shared-macs.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import { handleNewHostname } from '../../core/dns/answer-warnings.js'
 import { withNameIfFree } from '../../core/dns/lease-names.js'
-import { decidePublication } from '../../core/dns/published-names.js'
+import { decideArrival } from '../../core/dns/published-names.js'
 import type { Allocation } from '../../core/entities.js'
+import { withNameAuthor } from '../../core/hosts/name-author.js'
 import {
   HISTORY_READS_MAX,
   oncePerCommand,
@@ -79,7 +80,7 @@ export function restoreAllocation(
     checkHoldersFree(context, node.network.id, revived) ??
     checkArrivingHost(context, node, revived, found)
   if (refused !== null) return refused
-  const publication = decidePublication(context, {
+  const publication = decideArrival(context, {
     ...found,
     vrfId: node.network.vrfId,
     status: 'allocated',
@@ -97,7 +98,7 @@ export function restoreAllocation(
     heldUntilMs: null,
     revision: context.revision,
   }
-  const named = withNaming(live, publication)
+  const named = withNameAuthor(context, withNaming(live, publication), found)
   const isClients = context.version >= PROMISE_VERSION && isClientNamed(found)
   const restored = isClients ? withNameIfFree(context, named) : named
   if (!isHeld && found.kind !== 'address') endKept(context, keptIn(context, node, found))

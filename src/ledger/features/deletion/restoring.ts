@@ -17,9 +17,10 @@ import { checkArrivingHost } from '../../core/dhcp/host-guards.js'
 import { isDhcpLease } from '../../core/dhcp/leases.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import { handleNewHostname } from '../../core/dns/answer-warnings.js'
-import { decidePublication } from '../../core/dns/published-names.js'
+import { decideArrival } from '../../core/dns/published-names.js'
 import { type Allocation, Network, type NumberClaim, NumberPool } from '../../core/entities.js'
 import { numberImage } from '../../core/history/images.js'
+import { withNameAuthor } from '../../core/hosts/name-author.js'
 import type { ClaimStretch } from '../../core/ports.js'
 import { RESTORE_VERSION } from '../../declarations/command-versions.js'
 import { TRANSACTION_ROWS_MAX } from '../../declarations/limits.js'
@@ -283,9 +284,9 @@ function restoreHost(
     revision: context.revision,
   }
   const live = isDhcpLease(revived) ? resumedLease(context, revived) : revived
-  const publication = checkNoLostLease(context, node, live) ?? decidePublication(context, live)
+  const publication = checkNoLostLease(context, node, live) ?? decideArrival(context, live)
   if (isFailure(publication)) return publication
-  const restored = withNaming(live, publication)
+  const restored = withNameAuthor(context, withNaming(live, publication), ended)
   handleNewHostname(context, replaceAllocation(context, 'allocation.restored', ended, restored))
   return null
 }

@@ -8,7 +8,7 @@ import { answer, type Decision, done, invalid, type Refused, refuse } from '../.
 import { warnOfHostsAt } from '../../core/dns/answer-warnings.js'
 import { displaceClientsAt } from '../../core/dns/lease-names.js'
 import { noteLostRecord } from '../../core/dns/lost-names.js'
-import { drawsTraffic } from '../../core/dns/name-rule.js'
+import { drawsTraffic } from '../../core/dns/name-obstacles.js'
 import { warnOfHostsBelow } from '../../core/dns/overruled-names.js'
 import { advanceSerial, restartGlue, restartSerials } from '../../core/dns/zone-serials.js'
 import { RECORD_DIFFERENCE_VERSION } from '../../declarations/command-versions.js'

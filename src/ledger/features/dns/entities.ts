@@ -101,6 +101,16 @@ export interface NameRows {
   claimsNamed(key: string): Iterable<Allocation>
   /** Those whose key begins with this key and a dot. @param afterKey skips the keys up to this one */
   claimsBelow(key: string, afterKey?: string): Iterable<Allocation>
+  /**
+   * The network's named claims from `first` to `last` that are leases, have a `namedBy`, or were created by a user who
+   * is not listed. They come in no order.
+   */
+  claimsNamedByOthers(
+    networkId: number,
+    first: bigint,
+    last: bigint,
+    userIds: readonly number[],
+  ): Allocation[]
   recordsNamed(key: string): Iterable<DnsRecord>
   recordsBelow(key: string): Iterable<DnsRecord>
   /** Like `recordsNamed`, but all at once, in no order, and several times faster. */

@@ -1,7 +1,6 @@
 // What a copy of one zone has besides its own records, for whole transfers, differences and zone files alike.
 
-import { keysOf } from '../../core/dns/name-rule.js'
-import { keyOfName } from '../../core/dns/names.js'
+import { keyOfName, keysOf } from '../../core/dns/names.js'
 import {
   overrulesPtr,
   type PublishedRecord,

@@ -19,6 +19,7 @@ import { MANY_ZONES_VERSION, RECORD_VERSION } from '../../declarations/command-v
 import { imageOf } from '../../declarations/record.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { zonesAffectedBy } from './affected-zones.js'
+import { checkArrivingNames, withholdNames } from './arriving-names.js'
 import { Zone, zonesMaxOf } from './entities.js'
 import { SERIAL_MAX, serialOffsetOf } from './serial-arithmetic.js'
 import { changedZone, NAME_RULE, type ZoneContext } from './zone-terms.js'
@@ -31,7 +32,7 @@ export function createZone(context: CommandContext, command: Command<'zone.creat
   const max = zonesMaxOf(context.version)
   if (context.state.zones.size >= max) return refuse({ code: 'too-many-zones', max })
   const zone = withChanges(context, freshZone(context, name), command.set)
-  return isFailure(zone) ? zone : answerWith(storeZone(context, null, zone))
+  return isFailure(zone) ? zone : storeWithNames(context, null, zone)
 }
 
 export function freshZone({ state, timeMs, revision }: CommandContext, name: string): Zone {
@@ -59,7 +60,14 @@ export function updateZone(context: CommandContext, command: Command<'zone.updat
   const zone =
     checkRevision(command.ifRevision, old.revision) ?? withChanges(context, old, command.set)
   if (isFailure(zone)) return zone
-  return answerWith(changesNothing(context, old, zone) ? old : storeZone(context, old, zone))
+  return changesNothing(context, old, zone) ? answerWith(old) : storeWithNames(context, old, zone)
+}
+
+function storeWithNames(context: CommandContext, old: Zone | null, zone: Zone): Decision {
+  const withheldIds = checkArrivingNames(context, [{ before: old, after: zone }])
+  if (isFailure(withheldIds)) return withheldIds
+  withholdNames(context, withheldIds)
+  return answerWith(storeZone(context, old, zone))
 }
 
 function withChanges(
@@ -86,6 +94,9 @@ export function deleteZone(context: CommandContext, command: Command<'zone.delet
     return refuse({ code: 'zone-has-records', name: old.name })
   if (state.zones.keys().some(({ zoneId }) => zoneId === old.id))
     return refuse({ code: 'zone-has-keys', name: old.name })
+  const withheldIds = checkArrivingNames(context, [{ before: old, after: null }])
+  if (isFailure(withheldIds)) return withheldIds
+  withholdNames(context, withheldIds)
   context.identities.access.deleteGrantsOn('zone', old.id)
   rows.zones.delete(old.id)
   state.zones.delete(old)

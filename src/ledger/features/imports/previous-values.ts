@@ -176,6 +176,7 @@ function previousAllocation(
   }
   const naming = set.hostname !== undefined && {
     ...(isUnpublished(before) && { unpublished: true }),
+    ...(details?.namedBy !== undefined && { namedBy: details.namedBy }),
     ...(version >= PROMISE_VERSION && isClientNamed(before) && { isNamed: false }),
   }
   const changesTtl =

@@ -50,6 +50,8 @@ export type Reshaping = {
   readonly carry: Carry
   /** The claims whose names are not published in their new VRF. */
   readonly unpublishedIds: ReadonlySet<number>
+  /** The claims whose names stay out of a zone that grows with the network. */
+  readonly withheldIds: ReadonlySet<number>
 }
 
 export function leavesVrf({ sources, plans }: Reshaping): boolean {

@@ -17,7 +17,7 @@ import {
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
 import type { NameUse } from '../../core/dns/name-rule.js'
-import { decidePublication } from '../../core/dns/published-names.js'
+import { decideArrival } from '../../core/dns/published-names.js'
 import type { Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import type { ClaimStretch } from '../../core/ports.js'
@@ -34,6 +34,7 @@ import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { cidrContains } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
+import { checkArrivingNames } from '../dns/arriving-names.js'
 import { type Adoption, type NetworkContents, planAdoption } from './adoption.js'
 import { carried, carryChangeCount, planCarry, shiftsOf, warnOfCarry } from './carry/carry.js'
 import type { CarriedKind } from './carry/zones-and-grants.js'
@@ -82,10 +83,14 @@ export function prepareReshaping(
   if (isFailure(unpublishedIds)) return unpublishedIds
   const carry = planCarry(context, asked === null ? [] : shiftsOf(before, targets), asked ?? [])
   if (isFailure(carry)) return carry
-  const changeCount = changeCountOf(sources, plans) + carryChangeCount(carry)
+  // A zone that follows its network to another VRF keeps its hosts, but one that grows covers further hosts.
+  const grown = carried(carry.zones).filter(zone => zone.before?.vrfId === zone.after.vrfId)
+  const withheldIds = checkArrivingNames(context, grown)
+  if (isFailure(withheldIds)) return withheldIds
+  const changeCount = changeCountOf(sources, plans) + carryChangeCount(carry) + withheldIds.size
   const refused = checkRoomInHistory(context, changeCount)
   if (refused !== null) return refused
-  const reshaping = { sources, plans, carry, unpublishedIds }
+  const reshaping = { sources, plans, carry, unpublishedIds, withheldIds }
   if (context.version >= CARRY_VERSION) warnOfReshaping(context, reshaping)
   if (asked !== null) warnOfEndedOwnerships(context, reshaping)
   return {
@@ -361,7 +366,7 @@ function decideNames(context: CommandContext, plans: readonly TargetPlan[]): Set
     for (const claim of claims) {
       const { vrfId } = target
       if (claim.vrfId === vrfId) continue
-      const publication = decidePublication(context, { ...claim, vrfId }, claim, uses)
+      const publication = decideArrival(context, { ...claim, vrfId }, claim, uses)
       if (isFailure(publication)) return publication
       if (publication.unpublished) ids.add(claim.id)
     }

@@ -10,8 +10,10 @@ import type { CommandContext } from '../../core/command-context.js'
 import { displaceClients } from '../../core/dns/lease-names.js'
 import { isUnpublished } from '../../core/dns/published.js'
 import { Network } from '../../core/entities.js'
+import { withNameAuthor } from '../../core/hosts/name-author.js'
 import { imageOf } from '../../declarations/record.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
+import { withholdNames } from '../dns/arriving-names.js'
 import { adopt } from './adoption.js'
 import { writeCarry } from './carry/carry.js'
 import { enclosingBlockStateOf } from './networks.js'
@@ -25,6 +27,7 @@ import {
 
 export function writeReshaping(context: CommandContext, reshaping: Reshaping): readonly Network[] {
   const networks = applyPlans(context, reshaping)
+  withholdNames(context, reshaping.withheldIds)
   writeCarry(context, reshaping.carry)
   if (leavesVrf(reshaping)) displaceClients(context, movedClaims(reshaping))
   return networks
@@ -98,9 +101,10 @@ function moveContents(
     ...location,
   })
   for (const claim of plan.claims) {
-    const after = withNaming(moved(claim), {
+    const named = withNaming(moved(claim), {
       unpublished: unpublishedIds.has(claim.id) || isUnpublished(claim),
     })
+    const after = withNameAuthor(context, named, claim)
     context.rows.updateAllocation(after)
     recordAllocationChange(context, 'allocation.moved', claim, after)
   }

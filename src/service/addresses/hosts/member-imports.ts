@@ -108,7 +108,9 @@ export class MemberImports {
   }
 
   #checkName(change: HostChange): Refusal | null {
-    const takeover = new TakeoverCheck(new HostNameRule(() => this.#view.reads), this.userId, {
+    const version = this.#view.reads.cluster()?.commandVersion ?? 1
+    const rule = new HostNameRule(() => this.#view.reads)
+    const takeover = new TakeoverCheck(rule, this.userId, version, {
       changesOf: revision => iterateChangesOf(this.#view, revision),
       replaced: new Map(),
     })

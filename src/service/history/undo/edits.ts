@@ -67,7 +67,7 @@ export function undoAllocationEdit(
   const set = {
     ...oldValues(before, after, allocationFields),
     ...oldHostTerms(before, after),
-    ...oldName(before, after),
+    ...oldName(before, after, context),
     ...oldTtlRights(before, after, context),
     ...revertedCustomFields(before, after),
     ...(Object.keys(host).length === 0 ? {} : { host }),
@@ -102,11 +102,12 @@ function oldHostTerms(before: Image | null, after: Image | null): object {
 }
 
 /** Set plainly, the name would count as given by whoever undoes, and be published with their rights. */
-function oldName(before: Image | null, after: Image | null): object {
-  const fields = ['hostname', 'unpublished', 'is_named']
+function oldName(before: Image | null, after: Image | null, context: UndoContext): object {
+  const fields = ['hostname', 'unpublished', 'is_named', 'named_by']
   if (!changedFields(before, after).some(field => fields.includes(field))) return {}
   return {
     hostname: before?.hostname ?? null,
+    ...(context.restoresRights && before?.named_by !== undefined && { namedBy: before.named_by }),
     ...(before?.unpublished === true && { unpublished: true }),
     ...(before?.dhcp === true && !before.is_named && { isNamed: false }),
   }

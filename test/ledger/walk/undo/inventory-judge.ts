@@ -1,17 +1,19 @@
-// No command of a team member changes the inventory's address of a host that they may not edit. The judge builds the
-// inventory from all rows, by the rules in docs/integrate/inventory.md, and shares no code with the product's checks.
+// No command of a team member changes the inventory's address of a host that they may not edit, whether or not DNS
+// publishes it, and neither does a zone that begins to cover a member's host. The judge builds the inventory from all
+// rows, by the rules in docs/reference/inventory.md, and shares no code with the product's checks.
 import {
   type Allocation,
   type Change,
   isDhcpLease,
   isImportedLease,
+  NAME_OWNER_VERSION,
 } from '../../../../src/ledger/index.js'
 import type { Reads } from '../../../../src/store/index.js'
 import { isValid, linesOf } from '../name-judge.js'
 import { ALL } from '../plan-checks.js'
 import { type Caller, covers, grantsOf, spotOf } from '../scope-judge.js'
 
-type Address = Allocation & { readonly isPublished: boolean }
+type Address = Allocation & { readonly isPublished: boolean; readonly zoneId: number | null }
 type Host = {
   /** Every address with the name, whether or not it represents the name. */
   readonly namesakes: readonly Address[]
@@ -30,7 +32,7 @@ export class InventoryJudge {
   /** Call before the step. @returns what to call after it, which throws if the step took over a host */
   watch(caller: Caller | null): (changes: readonly Change[]) => void {
     this.events = []
-    if (caller === null || caller.isManager) return () => {}
+    if (caller === null || caller.isManager) return this.#watchZones()
     const before = this.#hosts()
     // The step may delete or move the network by which the caller may edit an address.
     const protectedIds = new Set(
@@ -50,6 +52,57 @@ export class InventoryJudge {
     }
   }
 
+  #watchZones(): (changes: readonly Change[]) => void {
+    if (!this.#hasOwnerRule()) return () => {}
+    const before = this.#hosts()
+    return changes => {
+      const changesZones = changes.some(({ entity }) => entity === 'zone')
+      // A command that also creates or moves hosts may be a manager's own choice.
+      const isOnlyZones = changes.every(({ action }) =>
+        /^(zone|grant)\.|^allocation\.updated/.test(action),
+      )
+      if (!changesZones || !isOnlyZones) return
+      if (changes.some(({ after }) => after?.unpublished === true))
+        this.events.push("a zone did not publish a member's name")
+      for (const [name, now] of this.#hosts()) {
+        const old = before.get(name)
+        const wasPublished = (id: number): boolean =>
+          old?.namesakes.some(one => one.id === id && one.isPublished) === true
+        const published = now.namesakes.filter(one => one.isPublished)
+        const arrivals = published.filter(({ id }) => !wasPublished(id))
+        const owner = now.namesakes.find(({ id }) => id === old?.owner.id)
+        if (owner === undefined || !this.#isTrusted(owner.creatorId)) continue
+        const isIntruder = (one: Address): boolean =>
+          one !== owner && !this.#mayPublishBeside(one, owner)
+        // A manager's published name takes the name from a host that the zone does not cover.
+        const hasNewOwner =
+          !owner.isPublished && !published.every(one => arrivals.includes(one) && isIntruder(one))
+        if (!hasNewOwner && arrivals.some(isIntruder))
+          throw new Error(`a zone gave a member the name of another's host\n  ${name}`)
+      }
+    }
+  }
+
+  #mayPublishBeside(address: Address, owner: Address): boolean {
+    const authorOf = (one: Address): number => one.details?.namedBy ?? one.creatorId ?? 0
+    const author = authorOf(address)
+    if (author === 0 || author === authorOf(owner)) return true
+    // Without any grants, whoever created an address was a manager at the time.
+    if (this.reads.rows.grants.all().length === 0) return true
+    return this.#mayEdit(author, owner) || this.#managesZone(author, address.zoneId)
+  }
+
+  #hasOwnerRule(): boolean {
+    return (this.reads.cluster()?.commandVersion ?? 1) >= NAME_OWNER_VERSION
+  }
+
+  #managesZone(userId: number, zoneId: number | null): boolean {
+    const user = this.reads.rows.users.byKey(userId)
+    return (user === null ? [] : grantsOf(this.reads.rows, user)).some(
+      ({ level, scope }) => level === 'manage' && scope.kind === 'zone' && scope.id === zoneId,
+    )
+  }
+
   #faultOf(
     old: Host,
     now: Host | undefined,
@@ -60,9 +113,11 @@ export class InventoryJudge {
     const isAmong = (addresses: readonly Address[], address: Address): boolean =>
       addresses.some(({ id }) => this.#isSameHost(address, id))
     const arrivals = now?.namesakes.filter(one => !isAmong(old.namesakes, one)) ?? []
-    // When an address leaves, the name passes on by age. `NameJudge` checks the right to a name that a zone publishes.
-    if (now === undefined || arrivals.length === 0 || arrivals.some(one => one.isPublished))
-      return null
+    // When an address leaves, the name passes on by age.
+    if (now === undefined || arrivals.length === 0) return null
+    const isExempt = (one: Address): boolean =>
+      one.zoneId !== null && (!this.#hasOwnerRule() || this.#managesZone(callerId, one.zoneId))
+    if (arrivals.some(isExempt)) return null
     const isProtected = ({ id }: Address): boolean => protectedIds.has(id)
     if (isProtected(old.owner))
       this.events.push("a member's address got the name of another's host")
@@ -101,7 +156,12 @@ export class InventoryJudge {
         ({ type }) => type !== 'PTR',
       )
       const key = `${record?.name ?? hostname} in VRF ${claim.vrfId}`
-      byName.set(key, [...(byName.get(key) ?? []), { isPublished: record !== undefined, ...claim }])
+      const address = {
+        isPublished: record !== undefined,
+        zoneId: record?.zone.id ?? null,
+        ...claim,
+      }
+      byName.set(key, [...(byName.get(key) ?? []), address])
     }
     return new Map([...byName].map(([name, namesakes]) => [name, this.#hostOf(namesakes)]))
   }

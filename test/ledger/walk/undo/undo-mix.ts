@@ -1,5 +1,6 @@
 // Episodes that mix undo and restore with whatever changes the meaning of a stored object: renames, deletions, moves,
 // imports and withdrawn grants. Two teams and an admin share a few networks, host names and site names.
+
 import {
   type Command,
   type CustomFieldChanges,
@@ -22,6 +23,7 @@ import {
   releaseNumber,
   restore,
 } from '../../world.js'
+import { editZone, zone } from '../../zone-commands.js'
 import type { Draw } from '../draw.js'
 import { drawCommand } from '../generators.js'
 import type { Wish } from '../mix.js'
@@ -37,6 +39,7 @@ const MAX = 3
 const AREAS = { [MIA]: ['10.1.0.0/27', '2001:db8::/123'], [MAX]: ['10.1.0.32/27'] }
 const NETWORKS = ['10.1.0.0/28', '10.1.0.16/28', '10.1.0.32/28', '10.1.0.48/28', '2001:db8::/124']
 const SITES = ['a', 'b', 'c', 'd', 'e']
+const ZONE = 'corp.example'
 const SETTING = 'ansible_connection'
 const RECENT_CHANGES = 24
 
@@ -82,6 +85,7 @@ const moves: readonly (readonly [weight: number, memberRate: number, move: Move]
   [1, 0.7, draw => move(draw.network().id, draw.anyVrf())],
   [2, 0, draw => draw.oneOf(number, releaseNumber)('vlans', String(draw.integer(1, 2)))],
   [3, 0, changeOfGrants],
+  [4, 0, changeOfZone],
   [1, 0, changeOfDefinition],
   [3, 0.6, newImport],
   [3, 0.6, undoOfImport],
@@ -197,7 +201,7 @@ function hostFields(draw: Draw): {
 } {
   const inside = draw.pick(draw.liveAllocations())
   return {
-    hostname: draw.oneOf(null, 'web', 'web', 'db', 'db', 'mail', 'DB.'),
+    hostname: draw.oneOf(null, 'web', 'web', `web.${ZONE}`, 'db', 'db', `db.${ZONE}`, 'DB.'),
     tags: siteTags(draw),
     customFields: draw.some({ [SETTING]: 'local', ...(inside && { nat_inside: inside.id }) }, 0.15),
   }
@@ -251,6 +255,13 @@ function links(draw: Draw): {
   const vlan = draw.pick(draw.reads.numberPage(1, { afterId: 0, limit: 9 }))
   const customFields = { dhcp_shares_wire_with: draw.oneOf(...NETWORKS.slice(0, 4)) }
   return draw.some({ ...(vlan && { vlanClaimId: vlan.id }), customFields }, 0.25)
+}
+
+/** The zone covers only some networks, so that published and unpublished hosts meet under one name. */
+function changeOfZone(draw: Draw): Command {
+  const networks = NETWORKS.filter(() => draw.chance(0.5))
+  const exists = draw.reads.zones().byName(ZONE) !== null
+  return exists ? editZone(ZONE, { networks }) : zone(ZONE, { networks })
 }
 
 function changeOfGrants(draw: Draw): Command {

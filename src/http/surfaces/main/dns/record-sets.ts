@@ -1,4 +1,5 @@
 // The record sets of zones, and their changes, for a client that keeps a copy on another DNS server.
+
 import { Type } from '@sinclair/typebox'
 import { PUBLISHERS_MAX } from '../../../../ledger/index.js'
 import {
@@ -9,6 +10,7 @@ import {
   readRecordSetChanges,
   readRecordSetPage,
 } from '../../../../service/index.js'
+import { hostNameRuleOf } from '../../../access/host-name-rule.js'
 import { listOf, noExtraFields } from '../../../answer/schema-parts.js'
 import { view } from '../../../answer/view.js'
 import type { Call } from '../../../call.js'
@@ -29,6 +31,14 @@ const RecordSet = Type.Object(
     type: Type.String({ enum: [...RECORD_SET_TYPES] }),
     ttl: Type.Integer(),
     values: listOf(Type.String()),
+    by_manager: Type.Boolean({
+      description:
+        "True if a manager of the zone entered one of the records, or chose one of the hosts' names.",
+    }),
+    other_addresses: Type.Array(Type.String(), {
+      description:
+        'Unless `by_manager` is true: the addresses of the other family that the same owner has under this name, published or not.',
+    }),
   },
   { title: 'RecordSet', ...noExtraFields },
 )
@@ -36,7 +46,17 @@ const RecordSet = Type.Object(
 const NameSets = view<NameRow>('NameSets', {
   zone: [Type.String(), ({ zone }) => zone],
   name: [Type.String(), ({ name }) => name],
-  sets: [listOf(RecordSet), ({ sets }) => sets.map(set => ({ ...set, values: [...set.values] }))],
+  sets: [
+    listOf(RecordSet),
+    ({ sets }) =>
+      sets.map(({ type, ttl, values, isByManager, otherAddresses }) => ({
+        type,
+        ttl,
+        values: [...values],
+        by_manager: isByManager,
+        other_addresses: [...otherAddresses],
+      })),
+  ],
   complete: [
     Type.Boolean({
       description: `False if over ${PUBLISHERS_MAX} allocations have the host name, so that values may be missing.`,
@@ -85,7 +105,8 @@ const listRecordSets = defineRoute({
   answers: { 200: { description: 'One page.', schema: RecordSetPage } },
   handle: async (call, { query: { start, leases = false } }) => {
     await call.awaitLinearizableRead()
-    const request = { zone: call.param('name'), start, limit: PAGE_ROWS_MAX, leases }
+    const rule = hostNameRuleOf(call)
+    const request = { zone: call.param('name'), start, limit: PAGE_ROWS_MAX, leases, rule }
     return answerWith(call, await readRecordSetPage(call.access, request))
   },
 })
@@ -113,7 +134,7 @@ const listRecordSetChanges = defineRoute({
   answers: { 200: { description: 'The changed names.', schema: RecordSetChanges } },
   handle: async (call, { query: { zones, since, leases = false } }) => {
     await call.awaitLinearizableRead()
-    const request = { zones: zones.split(','), since, leases }
+    const request = { zones: zones.split(','), since, leases, rule: hostNameRuleOf(call) }
     return answerWith(call, readRecordSetChanges(call.access, request))
   },
 })

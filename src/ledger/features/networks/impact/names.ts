@@ -50,7 +50,7 @@ function pairsOf(context: CommandContext, reshaping: Reshaping, zones: ZoneView)
   if (!leavesVrf(reshaping)) {
     if (zones === context.state.zones) return []
     const claims = claimsWithin(context, areaOf(reshaping), READS_MAX, node => node.liveClaims > 0)
-    return claims.map(claim => [claim, claim])
+    return claims.map(claim => [claim, reshaping.withheldIds.has(claim.id) ? null : claim])
   }
   const moved = movedClaims(reshaping)
   const byId = new Map(moved.map(claim => [claim.id, claim]))
