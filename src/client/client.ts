@@ -159,8 +159,9 @@ export class Client {
     const revision = Number(response.headers['ipam-revision'] ?? 0)
     const answer = text === '' ? undefined : await parseLossless(text)
     const { onWarning } = this.#options
-    if (onWarning !== undefined && request.method !== 'GET')
-      for (const warning of warningsOf(response, answer)) onWarning(warning)
+    // In the body of a read, `warnings` is data. A read that previews a change sends its warnings in the header.
+    const written = request.method === 'GET' ? undefined : answer
+    for (const warning of warningsOf(response, written)) onWarning?.(warning)
     return {
       answer: answer as Body,
       status: response.status,

@@ -24,6 +24,7 @@ export { isCloudReservation } from './plan/networks/cloud-networks.js'
 export { makePlan } from './plan/plan.js'
 export { type Counts, PART_ROWS, PlanParts } from './plan/plan-parts.js'
 export {
+  grantList,
   type PlanNeed,
   type PlanRequest,
   type RehearsedPlan,

@@ -1,7 +1,8 @@
 // Runs the steps of an import on a state that nobody else uses, to tell what applying them would do. It goes through
 // the same `runImportStep` as `import.advance`, so a preview needs no copy of any rule.
 
-import type { Narrowing } from './core/access/entities.js'
+import type { Grant, Narrowing } from './core/access/entities.js'
+import { placeCovers, placeOfScope } from './core/access/places.js'
 import { CommandContext, type LedgerState } from './core/command-context.js'
 import type { Allocation, Network, Vrf } from './core/entities.js'
 import type { Refusal } from './core/outcomes.js'
@@ -47,6 +48,8 @@ export type PlannedThings = {
 /** A step that would not do what its row says. */
 export type Surprise = { readonly row: number } & (
   | { readonly result: 'same' }
+  /** It does what its row says, and these grants end or shrink with its network. */
+  | { readonly result: 'cuts-grants'; readonly grantIds: readonly number[] }
   | {
       readonly result: 'refused'
       readonly refusal: Refusal
@@ -61,6 +64,7 @@ export class ImportRehearsal {
   readonly #lastIds: { readonly [Kind in 'vrf' | 'network' | 'allocation']: number }
   /** The last revision of the real state. */
   readonly #lastRevision: number
+  readonly #grants: readonly Grant[]
 
   private constructor(
     private readonly rows: LedgerRows,
@@ -75,6 +79,7 @@ export class ImportRehearsal {
     ]
     this.#lastIds = { vrf, network, allocation }
     this.#lastRevision = revision
+    this.#grants = state.identities.grants()
   }
 
   /** @param revision of the last entry that the rows contain */
@@ -100,7 +105,12 @@ export class ImportRehearsal {
       if (hasReadEnoughContents(context)) context = this.#nextContext()
       const step = this.#withOwnRevision(command)
       const { decision, undoRecord } = runImportStep(context, step, 'rehearsal', sourceId)
-      if (isDoneAlready(decision, undoRecord)) surprises.push({ row, result: 'same' })
+      // A part that an earlier step left of a grant has no id yet in the real state.
+      const grantIds = undoRecord?.took?.flatMap(one =>
+        one.kind === 'grant' && one.grant.revision <= this.#lastRevision ? one.grant.id : [],
+      )
+      if (grantIds?.length) surprises.push({ row, result: 'cuts-grants', grantIds })
+      else if (isDoneAlready(decision, undoRecord)) surprises.push({ row, result: 'same' })
       else if (!decision.ok) {
         const { refusal } = decision
         const facet = this.#refusedFacet(command, undoRecord)
@@ -129,6 +139,22 @@ export class ImportRehearsal {
       const part = parts.byKey(partId(uid, index))
       return part === null ? [] : (JSON.parse(part.news) as ImportExceptions).kept
     })
+  }
+
+  /** The grants of the real state that are gone by now, unless a wider one has taken their place. */
+  endedGrantIds(): number[] {
+    const { access } = this.state.identities
+    const isReplaced = (grant: Grant): boolean =>
+      access
+        .grantsTo(grant)
+        .some(
+          one =>
+            one.revision > this.#lastRevision &&
+            placeCovers(placeOfScope(one.scope), placeOfScope(grant.scope)),
+        )
+    return this.#grants
+      .filter(one => access.grant(one.id) === null && !isReplaced(one))
+      .map(({ id }) => id)
   }
 
   /** The real run asks the history whether it changed a network itself. Here, nobody else can have changed it. */

@@ -2,6 +2,7 @@
 
 import { isFailure, type RouteKind } from '../lib/index.js'
 import { refuseUngranted } from './core/access/command-scopes.js'
+import { setAsideIn } from './core/access/granted-space.js'
 import type { Principal } from './core/access/identity.js'
 import { actAs } from './core/access/principal.js'
 import { replayFor } from './core/access/replays.js'
@@ -20,7 +21,7 @@ import {
   makesKnown,
   WITH_MAC_MAX,
 } from './core/dhcp/leases.js'
-import { gapsIn } from './core/dhcp/passed-over.js'
+import { gapsIn, momentOf } from './core/dhcp/passed-over.js'
 import { type DhcpPromise, promisesOf } from './core/dhcp/promises.js'
 import { scopesOf, servingNode, staticsInside } from './core/dhcp/served.js'
 import { sharedWiresOf, type Wire } from './core/dhcp/shared-wires.js'
@@ -103,6 +104,13 @@ export class PlanView extends NextFreeView {
   freeBlocks(networkId: number, limit: number, from = 0n): readonly Cidr[] {
     const node = this.state().space.node(networkId)
     return node === null ? [] : freeBlocksOf(node, from, limit)
+  }
+
+  /** The scopes inside the network that automatic choice skips for this caller, in no fixed order. */
+  setAside(networkId: number, principal: Principal | null): readonly Cidr[] {
+    const network = this.state().space.node(networkId)?.network
+    const chooser = { ...momentOf(this.state(), this.rows), principal }
+    return network === undefined ? [] : setAsideIn(chooser, network.vrfId, network, network)
   }
 
   /** The hosts that publish a record under that name of the zone. */

@@ -46,8 +46,15 @@ export function chosen(
   const open = offered
     .filter(({ tags }) => statuses.includes(statusOf(tags)))
     .filter(one => unless(['region-reserved'], () => checkMayAllocate(space, one)) !== null)
+  let setAside: Refused | null = null
   for (const network of open) {
-    const result = unless(NO_ROOM, () => decideIn(network))
+    const result = unless(
+      [...NO_ROOM, 'space-set-aside'],
+      () => decideIn(network),
+      refused => {
+        if (refused.refusal.code === 'space-set-aside') setAside ??= refused
+      },
+    )
     if (result === null) continue
     if (network !== open[0]) note(`${type} passed over a full network`)
     if (!own.includes(network)) note('an address from a network that inherits its site')
@@ -55,6 +62,7 @@ export function chosen(
       warnOfParent(claims, { ...command, among: choice }, result)
     return result
   }
+  if (setAside !== null) throw setAside
   if (open.length === 0) return refuse({ code: 'no-network-matches', passedOver: offered.length })
   const wanted =
     'prefixLength' in place ? `/${place.prefixLength}` : String('count' in place && place.count)
@@ -124,11 +132,16 @@ function homeOf(
 }
 
 /** @returns null if it is refused with one of the codes */
-function unless<Value>(codes: readonly string[], run: () => Value): Value | null {
+function unless<Value>(
+  codes: readonly string[],
+  run: () => Value,
+  onRefusal?: (refused: Refused) => void,
+): Value | null {
   try {
     return run()
   } catch (error) {
-    if (error instanceof Refused && codes.includes(error.refusal.code)) return null
-    throw error
+    if (!(error instanceof Refused && codes.includes(error.refusal.code))) throw error
+    onRefusal?.(error)
+    return null
   }
 }

@@ -1,5 +1,6 @@
 // Networks and allocations. Part of the slow reference model that the ledger is compared with. It is written
 // independently of the real rules. A claim is an allocation that is live or on hold.
+
 import {
   type Allocation,
   addressBits,
@@ -21,6 +22,7 @@ import { adopt, adoptedAt } from './model-adoption.js'
 import { detailsAfter, noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
 import { renewalWarnings } from './model-expiry.js'
+import { outsideGrants } from './model-grant-cuts.js'
 import { takenByReservation, textOf } from './model-holders.js'
 import { displaced, promised, promising, warningOf } from './model-promises.js'
 import { type Now, refuse } from './model-refused.js'
@@ -75,11 +77,12 @@ export class ModelClaims {
     const ids = { ...this.ids }
     const [networks, allocations] = [[...space.networks], [...space.allocations]]
     const [reservations, ranges, hidden] = [[...space.reservations], space.ranges, space.hidden]
+    const { grants, lastGrantId } = space
     return () => {
       this.ids = ids
       space.networks = networks
       space.allocations = allocations
-      Object.assign(space, { reservations, ranges, hidden })
+      Object.assign(space, { reservations, ranges, hidden, grants, lastGrantId })
     }
   }
 
@@ -191,11 +194,12 @@ export class ModelClaims {
       refuse({ code: 'larger-than-network', wanted, size: `/${parent.prefixLength}` })
     }
     const size = 1n << BigInt(addressBits(family) - prefixLength)
-    const cells = this.space.cells(parent).filter(isOffered)
-    const first = this.space.lowest(
-      cells.map(cell => cell.address),
-      size,
-      size,
+    const free = this.space
+      .cells(parent)
+      .filter(isOffered)
+      .map(cell => cell.address)
+    const first = outsideGrants(this, parent, prefixLength, free, rest =>
+      this.space.lowest(rest, size, size),
     )
     return first === null ? this.noSpace(parent, wanted) : { family, first, prefixLength }
   }
@@ -292,7 +296,10 @@ export class ModelClaims {
   /** Finds the free aligned block that the pool's strategy picks, or the lowest one if the network has no pool. */
   findFreeBlock(network: Network, prefixLength: number): Place | null {
     const size = 1n << BigInt(addressBits(network.family) - prefixLength)
-    const first = chooseBlock(this.space, network, size)
+    const free = this.space.freeForBlocks(network)
+    const first = outsideGrants(this, network, prefixLength, free, rest =>
+      chooseBlock(this.space, network, size, rest),
+    )
     return first === null ? null : { first, last: first + size - 1n, kind: 'block', prefixLength }
   }
 

@@ -31,8 +31,6 @@ export function isForMember(command: Command): boolean {
 }
 
 export class ModelGrants {
-  private readonly grants: Grant[] = []
-
   constructor(
     private readonly space: ModelSpace,
     private readonly now: Now,
@@ -40,25 +38,25 @@ export class ModelGrants {
   ) {}
 
   create({ type: _, ...terms }: Command<'grant.create'>): Result {
-    const same = this.grants.find(({ scope }) => scope.cidr === terms.scope.cidr)
+    const same = this.space.grants.find(({ scope }) => scope.cidr === terms.scope.cidr)
     if (same !== undefined) refuse({ code: 'grant-exists', id: same.id })
     const { timeMs: createdMs, revision } = this.now
-    const grant = { id: this.grants.length + 1, ...terms, createdMs, revision }
-    this.grants.push(grant)
+    const grant = { id: ++this.space.lastGrantId, ...terms, createdMs, revision }
+    this.space.grants = [...this.space.grants, grant]
     return { type: 'grant', grant }
   }
 
   /** Of the grants that name a place which a network has left. The model carries none; the walk judges that. */
   warningsOf(left: readonly Network[], target: Network): Warning[] {
-    const count = this.grants.filter(({ scope }) =>
+    const count = this.space.grants.filter(({ scope }) =>
       left.some(one => one.vrfId === scope.id && formatCidr(one) === scope.cidr),
     ).length
-    if (count === 0) return []
     const shrinks = left.some(({ prefixLength }) => prefixLength < target.prefixLength)
+    if (count === 0 || shrinks) return []
     const member = this.users.users.find(({ id }) => id === MEMBER_ID)
     const maySee = this.users.isAdmin(this.now.userId) || this.now.userId === MEMBER_ID
     const facts = { cidr: formatCidr(target), count, names: (maySee && member?.username) || '' }
-    return [{ code: shrinks ? 'grants-stay-wider' : 'grants-stay-behind', ...facts }]
+    return [{ code: 'grants-stay-behind', ...facts }]
   }
 
   /** Refuses a command or step of the member that no grant allows. */
@@ -96,7 +94,7 @@ export class ModelGrants {
 
   private over(vrfId: number, thing: Network | Allocation): readonly Grant[] {
     const ends = { family: thing.family, ...('last' in thing ? thing : rangeOf(thing)) }
-    return this.grants.filter(
+    return this.space.grants.filter(
       ({ scope }) => scope.id === vrfId && isWithin(ends, endsOf(scope.cidr ?? '')),
     )
   }

@@ -7,6 +7,7 @@ import {
   dhcpOf,
   type Family,
   formatAddress,
+  type Grant,
   isSingleAddress,
   lastAddress,
   type Network,
@@ -72,6 +73,9 @@ export class ModelSpace {
   allocations: Allocation[] = []
   reservations: Reservation[] = []
   ranges: Range[] = []
+  /** By id. The list is replaced, never changed. */
+  grants: readonly Grant[] = []
+  lastGrantId = 0
   /** The hidden networks, for what lies outside all others. */
   hidden: Network[] = []
   /** The names of the VRFs, whose ids count from 1. */

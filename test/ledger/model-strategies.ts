@@ -6,8 +6,12 @@ import { isHeld, isLive, type ModelSpace } from './model-space.js'
 type Block = { readonly first: bigint; readonly size: bigint }
 
 /** @returns the start of the block of that size; null when there is none. */
-export function chooseBlock(space: ModelSpace, network: Network, size: bigint): bigint | null {
-  const free = space.freeForBlocks(network)
+export function chooseBlock(
+  space: ModelSpace,
+  network: Network,
+  size: bigint,
+  free: readonly bigint[],
+): bigint | null {
   const first = chooseAmong(new Set(free), space, network, size)
   if (first === null || size > 1n || !space.referrerOf(network, first)) return first
   const unreferenced = free.filter(address => !space.referrerOf(network, address))

@@ -12,6 +12,7 @@ import {
   Network,
   Range,
   type Request,
+  withoutCutMarks,
 } from '../../src/ledger/index.js'
 import { isDeep, runs, testSeed } from '../support/depth.js'
 import { foundSeedsOf } from '../support/found-seeds.js'
@@ -166,7 +167,7 @@ class Comparison {
     if (!effective) same(added, [], 'the Changes of an answer without effect')
     added.forEach((change, at) => {
       same([change.revision, change.n], [revision, at], 'the place of a Change')
-      this.join(change)
+      this.join(withoutCutMarks(change))
       noteMove(command, change)
       noteKept(command, change)
     })

@@ -8,6 +8,7 @@ import { ModelConversions } from './model-conversions.js'
 import { ModelCountries } from './model-countries.js'
 import { ModelDeletions } from './model-deletions.js'
 import { expire } from './model-expiry.js'
+import { ModelGrantCuts } from './model-grant-cuts.js'
 import { ModelGrants } from './model-grants.js'
 import { ModelHosts } from './model-hosts.js'
 import { acknowledged, givenUp, leased, served, withdrawn } from './model-leases.js'
@@ -46,6 +47,7 @@ export class Model {
   private readonly sightings = new ModelSightings(this.claims, this.reservations)
   readonly users = new ModelUsers(this.now)
   private readonly grants = new ModelGrants(this.claims.space, this.now, this.users)
+  private readonly grantCuts = new ModelGrantCuts(this.claims)
   private readonly reshaping = new ModelReshaping(this.claims, this.grants)
   private readonly deletions = new ModelDeletions(this.claims)
   readonly countries = new ModelCountries(this.now)
@@ -137,6 +139,10 @@ export class Model {
   }
 
   private decide(command: Command): Result {
+    return this.grantCuts.around(command, () => this.decideRule(command))
+  }
+
+  private decideRule(command: Command): Result {
     const { claims } = this
     if ('among' in command && command.among)
       return chosen(claims, command, command.among, plain => this.decide(plain))

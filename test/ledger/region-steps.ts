@@ -1,8 +1,9 @@
 // Measures the cost of finding a country's next free region (a 10.X.Y.0/24) in steps, which is steadier than timing.
 
-import { nextRegion } from '../../src/ledger/features/regions/region-queries.js'
-import type { Country, LedgerRows } from '../../src/ledger/index.js'
+import { lowestFreeRegion } from '../../src/ledger/features/regions/region-queries.js'
+import type { LedgerRows } from '../../src/ledger/index.js'
 import type { AddressSpace } from '../../src/ledger/space/networks/address-space.js'
+import { rangeOfX } from '../../src/ledger/space/networks/region-cidr.js'
 
 /** Counts the networks visited and the method calls made while searching 10.1.0.0 to 10.31.255.255. */
 export function stepsToNextRegion(space: AddressSpace, rows: LedgerRows): number {
@@ -23,9 +24,9 @@ export function stepsToNextRegion(space: AddressSpace, rows: LedgerRows): number
     })
   const roots: AddressSpace['roots'] = (vrfId, family) =>
     withStepCounter(space.roots(vrfId, family))
-  nextRegion({ space: { roots, outside: space.outside } as AddressSpace, rows }, {
-    xFirst: 1,
-    xLast: 31,
-  } as Country)
+  lowestFreeRegion(
+    { space: { roots, outside: space.outside } as AddressSpace, rows },
+    rangeOfX(1, 31),
+  )
   return steps
 }

@@ -14,6 +14,7 @@ import { dnsUpdates } from './golden-chapters/dns-updates.js'
 import { dualStackHosts } from './golden-chapters/dual-stack.js'
 import { forcedDeletions } from './golden-chapters/forced-deletions.js'
 import { fullOutsideRanges } from './golden-chapters/full-outside-ranges.js'
+import { grantEnds } from './golden-chapters/grant-ends.js'
 import { growth } from './golden-chapters/growth.js'
 import { guardedHosts } from './golden-chapters/guarded-hosts.js'
 import { hiddenParents } from './golden-chapters/hidden-parents.js'
@@ -133,6 +134,7 @@ function record(): readonly ApplyEntry[] {
   webhookOptions(script, users)
   sources(script)
   nameOwners(script)
+  grantEnds(script)
   return script.entries
 }
 

@@ -127,6 +127,8 @@ export const refusalSamples: {
   'not-signed-in': { code: 'not-signed-in' },
   'not-permitted': { code: 'not-permitted', permission: 'admin', userId: 5 },
   'not-granted': { code: 'not-granted', level: 'manage', what: '10.1.0.0/16' },
+  'space-set-aside': { code: 'space-set-aside', cidr: '10.1.0.0/16', wanted: '/24' },
+  'too-many-grant-changes': { code: 'too-many-grant-changes', rows: 1200, rowsMax: 1000 },
   'grant-limit': { code: 'grant-limit', limit: 'addresses_max', max: '8', what: '10.1.0.0/16' },
   'allocation-not-found': { code: 'allocation-not-found', id: 4 },
   'allocation-ended': { code: 'allocation-ended', id: 4, status: 'expired' },

@@ -1258,6 +1258,7 @@ export type Paths = {
         readonly cidr?: string | undefined
         readonly pool?: string | undefined
         readonly zone?: string | undefined
+        readonly without_network?: boolean | undefined
         readonly limit?: number | undefined
         readonly cursor?: string | undefined
         readonly q?: string | undefined

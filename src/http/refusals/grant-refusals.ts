@@ -9,6 +9,18 @@ export const grantRefusals = {
     chinese: '没有所需的授权',
     fields: ({ level }) => ({ level }),
   },
+  'space-set-aside': {
+    status: 409,
+    english: ({ cidr, wanted }) =>
+      `Every free ${wanted} in ${cidr} is in the scope of somebody else's grant or token, who would have access to it. Create the network by its CIDR, or ask an admin to revoke what is no longer needed: ipam grant list --without-network.`,
+    chinese: '剩余的空闲空间已授权给他人',
+  },
+  'too-many-grant-changes': {
+    status: 409,
+    english: ({ rows, rowsMax }) =>
+      `The grants that would end or shrink with this change need ${rows} writes, and at most ${rowsMax} are possible. Ask an admin to revoke or replace them first.`,
+    chinese: '需要随之终止或缩小的授权过多',
+  },
   'grant-limit': {
     status: 403,
     english: ({ limit, max, what }) =>

@@ -1,5 +1,10 @@
 // Sentences for the warnings about a resize, split, merge or move.
-import type { CarryObstacle, ReshapeWarning, SourceWarning } from '../../ledger/index.js'
+import type {
+  CarryObstacle,
+  GrantWarning,
+  ReshapeWarning,
+  SourceWarning,
+} from '../../ledger/index.js'
 import { countWithNoun } from '../refusals/refusal-table.js'
 import type { Sentences } from './sentences.js'
 
@@ -14,13 +19,21 @@ function listed({ count, names }: { count: number; names: string }, noun: string
   return `${countWithNoun(count, noun)}${names === '' ? '' : ` (${names})`}`
 }
 
-export const reshapeWarnings: Sentences<ReshapeWarning | SourceWarning> = {
+export const reshapeWarnings: Sentences<GrantWarning | ReshapeWarning | SourceWarning> = {
   'zones-stay-behind': warning =>
     `DNS does not follow ${warning.cidr}: ${listed(warning, 'zone')} would have to be changed or added. ${warning.obstacle === null ? 'Carry the zones, or edit them afterwards.' : obstacles[warning.obstacle]}`,
   'grants-stay-behind': warning =>
     `With this change, ${warning.cidr} is no longer covered by ${listed(warning, 'grant')}. An admin can carry the grants, or grant it again afterwards.`,
   'grants-stay-wider': warning =>
     `The space that ${warning.cidr} gives up is still covered by ${listed(warning, 'grant')}. An admin can carry the grants, or replace them afterwards.`,
+  'grants-end': warning =>
+    `This change ends ${listed(warning, 'grant')}, so that the next tenant of the space is not exposed.`,
+  'grants-shrink': warning =>
+    `This change takes the space that it frees out of ${listed(warning, 'grant')}, so that the next tenant is not exposed.`,
+  'grants-not-restored': warning =>
+    `The undo does not bring back ${listed(warning, 'grant')}, because grants or networks in that space have changed since. An admin can grant it again.`,
+  'tokens-stay-wider': ({ count }) =>
+    `The space that this change frees is still within the scope of ${countWithNoun(count, 'narrowed token')}. Automatic choice skips it until you revoke ${count === 1 ? 'that token' : 'those tokens'}.`,
   'grants-widened': warning =>
     `With this change, all of ${warning.cidr} is covered by ${listed(warning, 'grant')}, also what belonged to other networks.`,
   'tokens-stay-behind': ({ cidr, count }) =>

@@ -12,6 +12,7 @@ export const sourceTemplates = {
   'row-vpc-refused': 'it belongs to {vpc}, which is refused',
   'row-vpc-fits':
     'it was reserved for a refused cloud network, and a listed network now takes its place',
+  'row-grants-end': 'These grants end or shrink with the networks that are removed: {grants}.',
   'row-listing-incomplete':
     'Some lines of the listing could not be read, so nothing becomes missing and no missing entry is removed.',
 } as const

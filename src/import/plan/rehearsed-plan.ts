@@ -1,6 +1,6 @@
 // Makes a plan whose verdicts are those of the ledger: it plans, has the steps rehearsed, and corrects the rows.
 import type { ImportCommand, Refusal, Surprise } from '../../ledger/index.js'
-import type { Clause, Sentence } from '../clauses/clause.js'
+import { type Clause, clause, type Sentence } from '../clauses/clause.js'
 import type { Mentioned } from '../completeness/mentioned.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
@@ -47,6 +47,7 @@ export type Rehearsing<Result> = Generator<PlanNeed, Result, readonly Surprise[]
 
 /** Each try but the first follows a refused network, and may meet another that takes its place. */
 const TRIES_MAX = 5
+const GRANTS_NAMED_MAX = 10
 
 /**
  * Other rows depend on a network: without it, its hosts lie elsewhere, and its gateway is none. So if the ledger refuses
@@ -67,8 +68,16 @@ export function* rehearsedPlan(request: PlanRequest): Rehearsing<RehearsedPlan> 
     const checked = checkRows(request, request.amend?.(plan) ?? plan, refusedAddresses)
     for (const _ of parts.fill(checked)) yield null
     const toKeep = [...keeping.found, ...refusedAddresses]
-    const isStale = yield* rehearse(request, parts, tries < TRIES_MAX ? refused : null, toKeep)
+    const cutIds: number[] = []
+    const isStale = yield* rehearse(
+      request,
+      parts,
+      tries < TRIES_MAX ? refused : null,
+      toKeep,
+      cutIds,
+    )
     if (isStale) continue
+    if (cutIds.length > 0) notes.push([clause('row-grants-end', { grants: grantList(cutIds) })])
     // Import reservations would accumulate over the runs of a source.
     const last = yield* planKept(request, parts, options.source ? [] : toKeep)
     for (const _ of parts.seal()) yield null
@@ -96,12 +105,23 @@ function* checkRows(
   }
 }
 
-/** @param toKeep gets the addresses of refused steps @returns whether it has added to `refused`, and left the rest undone */
+/** Names the first grants by their ids, which reveal nothing to a caller who may not read grants. */
+export function grantList(ids: readonly number[]): string {
+  const named = ids.slice(0, GRANTS_NAMED_MAX).map(id => `grant-${id}`)
+  return [...named, ...(ids.length > named.length ? ['…'] : [])].join(', ')
+}
+
+/**
+ * @param toKeep gets the addresses of refused steps
+ * @param cutIds gets the grants that end or shrink with a removed network
+ * @returns whether it has added to `refused`, and left the rest undone
+ */
 function* rehearse(
   { word }: PlanRequest,
   parts: PlanParts,
   refused: RefusedNetworks | null,
   toKeep: KeptAddress[],
+  cutIds: number[],
 ): Rehearsing<boolean> {
   if (parts.stepCount === 0) return false
   yield { type: 'begin', parts }
@@ -120,7 +140,8 @@ function* rehearse(
     }
     for (const surprise of surprises) {
       const { row, result } = surprise
-      if (result === 'same') corrections.set(row, { result, reason: [] })
+      if (result === 'cuts-grants') cutIds.push(...surprise.grantIds)
+      else if (result === 'same') corrections.set(row, { result, reason: [] })
       else {
         const reason = word(surprise)
         corrections.set(row, parts.correctionOfRefused(row, reason))

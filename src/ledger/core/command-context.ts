@@ -20,6 +20,7 @@ import type { AddressSpace } from '../space/networks/address-space.js'
 import type { VrfTable } from '../space/networks/vrf-table.js'
 import type { NumberSpaces } from '../space/numbers/number-spaces.js'
 import type { UndoList } from '../space/undo-list.js'
+import type { Grant } from './access/entities.js'
 import type { Holdings } from './access/holdings.js'
 import type { Identities } from './access/identities.js'
 import type { Principal } from './access/identity.js'
@@ -85,6 +86,8 @@ export class CommandContext {
   isReverting = false
   /** True in a transaction that undoes an earlier revision. */
   isUndo = false
+  /** Set in an undo: whether the grant is part of the state to which the undo returns, and so must not be cut. */
+  isSparedByUndo: ((grant: Grant) => boolean) | null = null
   /** Cache of earlier entries: revision → allocation id → its last Change in that entry. */
   private changesByRevision: Map<number, ReadonlyMap<number, Change>> | null = null
   /** Cache of `networkChangesOf`, by revision. */

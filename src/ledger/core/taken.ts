@@ -1,9 +1,18 @@
 // What a step of an import takes from others on its way, so that its undo can give that back.
 
+import type { Grant } from './access/entities.js'
+
 export type Taken =
   /** A kept or discovered reservation that gave way, an imported lease that ended, or a run that became a range. */
   | { readonly kind: 'reservation' | 'lease' | 'run'; readonly id: number }
   /** The gateway of the network around a new one. */
   | { readonly kind: 'gateway'; readonly networkId: number; readonly ip: string }
+  /** A grant that ended or shrank with a network: the CIDRs that remained of it, and the grants created for them. */
+  | {
+      readonly kind: 'grant'
+      readonly grant: Grant
+      readonly parts: readonly string[]
+      readonly partIds: readonly number[]
+    }
   /** A new network adopted something. These were the last ids then; ranges share theirs with allocations. */
   | { readonly kind: 'contents'; readonly allocationId: number; readonly reservationId: number }

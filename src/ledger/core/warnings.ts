@@ -7,6 +7,7 @@ import type { UpdateWarning } from '../features/dns/updates/entities.js'
 import type { ReshapeWarning } from '../features/networks/outcomes.js'
 import type { VrfUseWarning } from '../features/numbers/vrf-uses.js'
 import type { RestoreWarning } from '../features/restoring/bring-back.js'
+import type { GrantWarning } from '../features/teams/grant-cuts.js'
 import type { AllocationWarning } from './claims/allocation-warnings.js'
 import type { KeptWarning } from './claims/kept-in-range.js'
 import type { SourceWarning } from './claims/source-marks.js'
@@ -41,6 +42,7 @@ type ClusterWarning =
 export type Warning =
   | ClusterWarning
   | PlanWarning
+  | GrantWarning
   | HostWarning
   | KeptWarning
   | PromiseWarning

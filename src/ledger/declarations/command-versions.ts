@@ -245,3 +245,6 @@ export const LOGIN_TOKEN_VERSION = 21
  * its name, and a member's name is checked again when somebody else's command brings it into a zone.
  */
 export const NAME_OWNER_VERSION = 21
+
+/** From this version, a grant ends or shrinks with its network, and automatic choice skips the granted space of others. */
+export const GRANT_END_VERSION = 21

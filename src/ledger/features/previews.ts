@@ -1,6 +1,7 @@
 // Says which commands have a preview, and what a command would do to networks.
 
 import { isFailure } from '../../lib/index.js'
+import type { Chooser } from '../core/access/granted-space.js'
 import { placeOfNetwork } from '../core/access/places.js'
 import { sees } from '../core/access/touch.js'
 import { choosePoolBlock } from '../core/claims/choose-addresses.js'
@@ -8,7 +9,6 @@ import { checkMayAllocate } from '../core/claims/region-checks.js'
 import type { CommandContext } from '../core/command-context.js'
 import type { Command } from '../core/commands.js'
 import type { Refused } from '../core/decision.js'
-import type { StateAndVersion } from '../core/references/chosen-last.js'
 import { parseCidr } from '../space/address/cidr-text.js'
 import type { Cidr } from '../space/address/range.js'
 import type { NetworkNode } from '../space/networks/network-node.js'
@@ -124,12 +124,8 @@ function otherCidrsOf(
 }
 
 /** The block that `block.allocate` would hand out; null if it would be refused. */
-export function nextBlock(
-  context: StateAndVersion,
-  node: NetworkNode,
-  prefixLength: number,
-): Cidr | null {
+export function nextBlock(context: Chooser, node: NetworkNode, prefixLength: number): Cidr | null {
   if ((checkBlockLength(node.network, prefixLength) ?? checkMayAllocate(node)) !== null) return null
   const block = choosePoolBlock(context, node, prefixLength)
-  return block && { family: node.network.family, first: block.first, prefixLength }
+  return isFailure(block) ? null : { family: node.network.family, first: block.first, prefixLength }
 }

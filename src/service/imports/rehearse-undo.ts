@@ -1,4 +1,5 @@
 // Finds out what the undo of an import would leave in place, by running it on a copy of the state.
+import { grantList } from '../../import/index.js'
 import { type Import, importBytesOf, type KeptRow } from '../../ledger/index.js'
 import { NoRoomError } from '../../store/index.js'
 import type { Access } from '../access.js'
@@ -23,6 +24,9 @@ export async function rehearseUndo(
   try {
     const rehearsal = await service.internal.store.rehearse(terms, room, signal)
     await rehearsal.close()
+    const ids = rehearsal.endedGrantIds
+    if (ids.length > 0)
+      access.warn([{ code: 'grants-end', count: ids.length, names: grantList(ids) }])
     const moved = await movedCloudReservations(access, stored)
     return rehearsal.kept.filter(
       ([row, why]) => why.code !== 'revision-mismatch' || !moved.has(row),

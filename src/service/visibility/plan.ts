@@ -86,6 +86,7 @@ export function scopedPlan(visibility: Visibility): PlanReads {
     shortageOutsideRanges: ifShown(visibility, plan.shortageOutsideRanges.bind(plan), null),
     offered: ifShown(visibility, plan.offered.bind(plan), []),
     nextFree: ifShown(visibility, plan.nextFree.bind(plan), []),
+    setAside: ifShown(visibility, plan.setAside.bind(plan), []),
     freeBlocks: ifShown(visibility, plan.freeBlocks.bind(plan), []),
     firstThingIn: (vrfId, cidr) => {
       const isSeen = visibility.showsSpan(vrfId, { family: cidr.family, ...networkRange(cidr) })

@@ -1,6 +1,6 @@
 // Verifies the history: each change's `before` equals its entity's previous `after`, and each row matches its latest
 // change. `before` and `after` are images: JSON copies of the entity.
-import type { Change } from '../../ledger/index.js'
+import { type Change, withoutCutMarks } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import { changeNumberOf, formatPosition, revisionOf } from '../tables/change-encoding.js'
 import { ChangeLines } from '../tables/change-lines.js'
@@ -20,7 +20,8 @@ export function checkHistory(db: Database, state: State, findings: Findings): nu
   const gaps = new ReversedFindings()
   const continuities = new Map<string, Continuity>()
   const rows = new RowCheck(db)
-  const count = checkChain(db, state, findings, (position, change) => {
+  const count = checkChain(db, state, findings, (position, stored) => {
+    const change = withoutCutMarks(stored)
     const { entity } = change
     // Cluster changes are events without rows.
     if (entity === 'cluster') return

@@ -27,7 +27,9 @@ report(() => {
     // An undo reads the original's history, so it runs before the report, after which that file may be replaced.
     const original = openDatabase(statePath, { mode: 'read', cacheBytes: HISTORY_CACHE_BYTES })
     try {
-      return { surprises: [], kept: new ScratchState(db, terms, original).undo(terms.undoOf) }
+      const undone = new ScratchState(db, terms, original)
+      const kept = undone.undo(terms.undoOf)
+      return { surprises: [], kept, endedGrantIds: undone.endedGrantIds() }
     } finally {
       original.close()
     }

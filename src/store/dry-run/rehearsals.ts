@@ -13,6 +13,8 @@ import { ScratchState } from './scratch-state.js'
 export type Rehearsal = {
   /** The rows that the undo of `terms.undoOf` left in place; empty without that term. */
   readonly kept: readonly KeptRow[]
+  /** The grants that ended or shrank in that undo. */
+  readonly endedGrantIds: readonly number[]
   /** One part after another. @throws NoRoomError, the signal's reason, or what a bug in a rule causes */
   run(steps: string): Promise<readonly Surprise[]>
   /** The copy is gone once this has settled. */
@@ -31,7 +33,11 @@ export type RehearsalJob = {
   readonly bytesMax: number
   readonly terms: RehearsalTerms
 }
-type Findings = { readonly surprises: readonly Surprise[]; readonly kept?: readonly KeptRow[] }
+type Findings = {
+  readonly surprises: readonly Surprise[]
+  readonly kept?: readonly KeptRow[]
+  readonly endedGrantIds?: readonly number[]
+}
 export type RehearsalReport =
   | Findings
   | { readonly error: { readonly message: string; readonly stack: string } }
@@ -65,11 +71,11 @@ export class FileRehearsals {
       const worker = startWorker(new URL('./rehearsal-worker.js', import.meta.url), job)
       this.#workers.set(worker, expectedBytes)
       const rehearsal = this.#rehearsalIn(worker, signal)
-      const { kept = [] } = await rehearsal.copied.catch(async error => {
+      const { kept = [], endedGrantIds = [] } = await rehearsal.copied.catch(async error => {
         await rehearsal.close()
         throw error
       })
-      return { ...rehearsal, kept }
+      return { ...rehearsal, kept, endedGrantIds }
     }, signal)
   }
 
@@ -80,7 +86,7 @@ export class FileRehearsals {
   #rehearsalIn(
     worker: Worker,
     signal: AbortSignal,
-  ): Omit<Rehearsal, 'kept'> & { readonly copied: Promise<Findings> } {
+  ): Omit<Rehearsal, 'kept' | 'endedGrantIds'> & { readonly copied: Promise<Findings> } {
     const ended = new AbortController()
     const end = (reason: unknown) => ended.abort(reason)
     const onAbort = () => end(signal.reason)
@@ -117,6 +123,7 @@ export function rehearseInMemory(image: Uint8Array, terms: RehearsalTerms): Rehe
   const scratch = new ScratchState(db, terms, undoOf === undefined ? undefined : db)
   return {
     kept: undoOf === undefined ? [] : scratch.undo(undoOf),
+    endedGrantIds: scratch.endedGrantIds(),
     run: async steps => {
       await setImmediate()
       return scratch.run(steps)

@@ -151,6 +151,10 @@ export class ScratchState {
     return this.#rehearsal.undo(uid)
   }
 
+  endedGrantIds(): number[] {
+    return this.#rehearsal.endedGrantIds()
+  }
+
   close(): void {
     this.#db.close()
   }

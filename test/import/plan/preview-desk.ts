@@ -144,7 +144,12 @@ function rehearseInThisThread({ gateway, directory }: TestNode): void {
     // This commits, as the store does before another connection reads.
     gateway.store.serialize()
     const scratch = new ScratchState(copyOfState(statePath, bytesMax, { withPast: false }), terms)
-    return { kept: [], run: async steps => scratch.run(steps), close: async () => scratch.close() }
+    return {
+      kept: [],
+      endedGrantIds: [],
+      run: async steps => scratch.run(steps),
+      close: async () => scratch.close(),
+    }
   }
 }
 

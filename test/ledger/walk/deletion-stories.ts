@@ -87,6 +87,7 @@ function stateOf({ reads }: Draw): unknown {
     reads.plan
       .numberPools(['vlan'])
       .map(pool => [pool, reads.numberPage(pool.id, { afterId: 0, limit: ALL })]),
+    reads.rows.grants.all().toSorted((a, b) => a.id - b.id),
   ]
   const comparable = (key: string, value: unknown): unknown => {
     if (key === 'revision' || key === 'strategyRevision') return undefined

@@ -36,6 +36,7 @@ import { checkNetworkIndex } from './choices.js'
 import { DeviceJudge } from './device-judge.js'
 import { hasPromises } from './dhcp-generators.js'
 import { watchDiscovered } from './discovered-check.js'
+import { watchGrants } from './grant-judge.js'
 import { GroupJudge } from './group-judge.js'
 import { HolderJudge } from './holder-checks.js'
 import { checkHoldings } from './holdings-check.js'
@@ -153,6 +154,7 @@ export class Episode {
     const judgeStep = this.judge.watch(step)
     const judgeChanges = this.#watchChanges(step)
     const judgeDiscovered = watchDiscovered(this.reads, step)
+    const judgeGrants = watchGrants(this.reads, this.#rows, step)
     const judgeChoice = this.references.watch(step)
     const impact = preview !== null && 'impact' in preview.said ? preview.said.impact : undefined
     const judgeImpact = this.impact.watch(step, impact)
@@ -163,6 +165,7 @@ export class Episode {
     this.#rows.zones.flush()
     judgeStep()
     judgeChanges()
+    judgeGrants()
     judgeDiscovered(outcome)
     judgeChoice(outcome)
     if (preview !== null) checkPreview(this.ledger, preview, outcome)

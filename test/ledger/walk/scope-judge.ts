@@ -135,6 +135,8 @@ export class ScopeJudge {
     const { action, entity, entityId, before, after } = change
     // The event only summarizes the changes before it, each of which is judged.
     if (action === 'site.renamed') return
+    // The grant judge checks the grants that end, shrink or return with a network.
+    if (entity === 'grant' && (before ?? after)?.with_network) return
     // An owner may revoke a key even in a zone that they no longer manage.
     if (action === 'zone-key.deleted' && before?.user_id === id && narrowing === null) return
     // A source has no place in the plan, and is its owner's to change.

@@ -20,6 +20,7 @@ import { levelOption, parseScope, SCOPE_HELP, scopeText } from './scopes.js'
 const PATH = '/api/v1/grants'
 
 type Holder = { readonly user?: string; readonly team?: string }
+type ListOptions = Holder & { readonly withoutNetwork?: boolean }
 type AddOptions = Holder & {
   readonly level: Api.Grant['level']
   readonly ownOnly?: boolean
@@ -101,9 +102,16 @@ function listCommand(io: ProcessIo): Command {
   const command = withHolderOptions(withListOptions(new Command('list')))
     .description('list grants: all, those that cover a CIDR, or those in a VRF, pool or zone')
     .argument('[scope]', SCOPE_HELP, parseScope)
-  return command.action(async (scope: Api.Scope | undefined, { user, team }: Holder) => {
+    .option('--without-network', 'only grants on a CIDR that is not a network')
+  return command.action(async (scope: Api.Scope | undefined, options: ListOptions) => {
     const { client, output } = contextOf(command, io)
-    const rows = await client.fetchAllPages(PATH, { user, team, ...scope })
+    const { user, team, withoutNetwork } = options
+    const rows = await client.fetchAllPages(PATH, {
+      user,
+      team,
+      ...scope,
+      without_network: withoutNetwork,
+    })
     await showList(output, { answer: rows, rows, columns, emptyText: 'No grants found.' })
   })
 }

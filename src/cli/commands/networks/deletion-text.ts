@@ -24,7 +24,7 @@ export function deletedContentsLines(contents: Api.DeletedContents): string[] {
     ...namesLine('keep   ', 'network', otherNetworks).map(line => `${line} (of another site)`),
     ...namesLine('keep   ', 'shared VLAN', vlanNames(contents.remaining_vlans)),
     ...spellingLines(contents),
-    'DNS zones and grants stay. The deletion can be undone until any of these addresses is reused.',
+    'DNS zones stay. The deletion can be undone until any of these addresses is reused.',
   ]
 }
 

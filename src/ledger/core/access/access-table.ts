@@ -6,6 +6,7 @@ import type { UndoList } from '../../space/undo-list.js'
 import { type Grant, type Narrowing, type Scope, scopeKey, type Team } from './entities.js'
 import type { User } from './identity.js'
 import { Rights } from './rights.js'
+import { ScopeIndex } from './scope-index.js'
 
 /** Bounds the memory that cached rights take: each counts once, and once more for each of its grants. */
 const CACHED_GRANTS_MAX = 200_000
@@ -14,6 +15,7 @@ type Holder = Pick<Grant, 'userId' | 'teamId'>
 type Terms = Omit<Grant, 'id' | 'createdMs' | 'revision'>
 
 export class AccessTable {
+  readonly grantScopes = new ScopeIndex<Grant>()
   readonly #rows: Pick<GenericEntityRows, 'teams' | 'grants'>
   readonly #undo: UndoList
   readonly #teams = new Map<number, Team>()
@@ -167,6 +169,7 @@ export class AccessTable {
 
   #putGrant(grant: Grant): void {
     this.#grants.set(grant.id, grant)
+    this.grantScopes.add(grant.scope, grant)
     this.#grantsByTerms.set(termsKey(grant), grant)
     valueAt(this.#grantsByHolder, holderKey(grant), new Set()).add(grant)
     valueAt(this.#grantsByScope, scopeKey(grant.scope), new Set()).add(grant)
@@ -175,6 +178,7 @@ export class AccessTable {
 
   #dropGrant(grant: Grant): void {
     this.#grants.delete(grant.id)
+    this.grantScopes.delete(grant.scope, grant)
     this.#grantsByTerms.delete(termsKey(grant))
     removeFrom(this.#grantsByHolder, holderKey(grant), grant)
     removeFrom(this.#grantsByScope, scopeKey(grant.scope), grant)

@@ -14,6 +14,7 @@ import type {
   User,
 } from './identity.js'
 import { Rights } from './rights.js'
+import { ScopeIndex } from './scope-index.js'
 
 type Rows = Pick<
   GenericEntityRows,
@@ -62,6 +63,7 @@ export function isPast(endMs: number | null, timeMs: number): boolean {
 
 export class Identities implements IdentityView {
   readonly access: AccessTable
+  readonly tokenScopes = new ScopeIndex<ApiToken>()
   readonly #rows: Rows
   readonly #users = new Map<number, User>()
   readonly #userIdsByName = new Map<string, number>()
@@ -195,6 +197,7 @@ export class Identities implements IdentityView {
   }
 
   deleteApiToken({ id, hash, userId }: ApiToken): void {
+    this.#forgetScopesOf(id)
     this.#apiTokens.delete(id)
     this.#apiTokenIdsByUser.get(userId)?.delete(id)
     this.#apiTokenIdsByHash.delete(hash)
@@ -286,7 +289,15 @@ export class Identities implements IdentityView {
     this.#userIdsByName.set(nameKey(user.username), user.id)
   }
 
+  #forgetScopesOf(tokenId: number): void {
+    const token = this.apiToken(tokenId)
+    if (token === null) return
+    for (const scope of token.narrowing?.scopes ?? []) this.tokenScopes.delete(scope, token)
+  }
+
   #putApiToken(token: ApiToken): void {
+    this.#forgetScopesOf(token.id)
+    for (const scope of token.narrowing?.scopes ?? []) this.tokenScopes.add(scope, token)
     this.#apiTokens.set(token.id, token)
     this.#apiTokenIdsByHash.set(token.hash, token.id)
     const ids = this.#apiTokenIdsByUser.get(token.userId)

@@ -21,6 +21,7 @@ import {
   firstFreeHostAddress,
   firstFreeHostRange,
 } from '../../space/networks/usable-space.js'
+import { type Chooser, chooseOutsideGrants } from '../access/granted-space.js'
 import { checkPrefixLength, readAddress } from '../checks.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused, refuse } from '../decision.js'
@@ -143,12 +144,25 @@ function chooseNextFree(
   skipped: readonly AddressRange[],
 ): ChosenAddresses | Refused {
   if ('rangeId' in place) return chooseInRange(context, place.rangeId, skipped)
+  if ('prefixLength' in place) return chooseFreeBlock(context, node, place.prefixLength, skipped)
   const lowest = chooseLowest(node, place, skipped)
   if (isFailure(lowest) || lowest.kind === 'run') return lowest
-  if (lowest.kind === 'block') return respectReferences(context, node, lowest, skipped)
   return isReferenced(context, node, lowest.first)
     ? avoidReferenced(context, choosableInNetwork(node, skipped), lowest)
     : lowest
+}
+
+/** A network that is later created in the block must not fall under somebody else's grant. */
+function chooseFreeBlock(
+  context: Chooser,
+  node: NetworkNode,
+  prefixLength: number,
+  skipped: readonly AddressRange[],
+): ChosenAddresses | Refused {
+  return chooseOutsideGrants(context, node, prefixLength, () => {
+    const lowest = chooseLowest(node, { prefixLength }, skipped)
+    return isFailure(lowest) ? lowest : respectReferences(context, node, lowest, skipped)
+  })
 }
 
 /** Replaces a referenced /32 or /128 if an unreferenced one is free. A larger block is only marked for its warning. */
@@ -269,14 +283,13 @@ function chooseBlock(node: NetworkNode, prefixLength: number): ChosenAddresses |
   )
 }
 
-/** The block that a pool allocates next; null if none of that length is free. */
+/** The block that a pool allocates next. The refusal is `no-space` if none of that length is free. */
 export function choosePoolBlock(
-  context: StateAndVersion,
+  context: Chooser,
   node: NetworkNode,
   prefixLength: number,
-): ChosenAddresses | null {
-  const block = findFreeBlock(node, prefixLength)
-  return block && respectReferences(context, node, block, [])
+): ChosenAddresses | Refused {
+  return chooseFreeBlock(context, node, prefixLength, [])
 }
 
 /** Finds a free block: by the pool's strategy (`choice`), or the lowest if there is no pool. null if there is none. */

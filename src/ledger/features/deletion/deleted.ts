@@ -1,4 +1,5 @@
 // Reads what one log entry deleted, from the history and from the rows of the ended objects.
+
 import { isFailure, valueAt } from '../../../lib/index.js'
 import { placeOfNetwork } from '../../core/access/places.js'
 import { sees } from '../../core/access/touch.js'
@@ -16,6 +17,7 @@ import { isoTimeOrNull } from '../../declarations/iso-time.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { networkRange } from '../../space/address/range.js'
 import type { Vlan } from '../networks/vlan-links.js'
+import { isGrantCut } from '../teams/grant-returns.js'
 import type { Contents } from './contents.js'
 import { networkFromImage, rangeFromImage, vlanPoolFromImage } from './from-images.js'
 import { inTreeOrder } from './selection.js'
@@ -43,7 +45,11 @@ export function isRestorableDeletion(changes: readonly Change[]): boolean {
     ({ after }) => after?.allocated_cidr && after.release_reason !== DELETED_WITH_NETWORK,
   )
   const isComplete = changes[0]?.n === 0 && blocks.length < CLAIMS_RELEASED_PER_DELETE_MAX
-  return isComplete && ids.size > 0 && changes.every(change => isRemoval(change, ids))
+  return (
+    isComplete &&
+    ids.size > 0 &&
+    changes.every(change => isGrantCut(change) || isRemoval(change, ids))
+  )
 }
 
 export function readDeleted(context: CommandContext, revision: number): Deleted | Refused {
@@ -54,7 +60,7 @@ export function readDeleted(context: CommandContext, revision: number): Deleted 
   const withAction = (wanted: Change['action']): Removal[] =>
     changes.filter(({ action }) => action === wanted)
   const byNetwork = new Map<unknown, Removal[]>()
-  for (const change of changes) {
+  for (const change of changes.filter(one => !isGrantCut(one))) {
     const id = change.entity === 'network' ? change.entityId : change.before.network_id
     if (id !== undefined) valueAt(byNetwork, id, []).push(change)
   }

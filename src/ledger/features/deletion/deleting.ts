@@ -1,4 +1,5 @@
 // Deletes a site, or a network with its contents, in one log entry.
+
 import { assert, isFailure } from '../../../lib/index.js'
 import { recordSiteChange } from '../../core/catalogue/site-changes.js'
 import { endClaim } from '../../core/claims/allocation-changes.js'
@@ -13,6 +14,7 @@ import { imageOf } from '../../declarations/record.js'
 import { dropNetwork } from '../networks/networks.js'
 import { endNumberClaim } from '../numbers/end-number-claim.js'
 import { deleteNumberPool } from '../numbers/number-pools.js'
+import { writeGrantCuts } from '../teams/grant-cuts.js'
 import type { DeletionCommand } from './commands.js'
 import { type PlannedNetwork, planDeletion, warnOfHostLabels } from './deletion-plan.js'
 import { warnOfEndedLeases, withEndAsPromise } from './leases.js'
@@ -21,6 +23,7 @@ export function deleteWithContents(context: CommandContext, command: DeletionCom
   const plan = planDeletion(context, command)
   if (isFailure(plan)) return plan
   if (command.force) warnOfEndedLeases(context, plan.networks)
+  writeGrantCuts(context, plan.grantCuts)
   for (const { claim, pool } of plan.vlans.own) endNumberClaim(context, claim, pool, context.timeMs)
   for (const { name } of plan.vlans.pools) {
     const step = { type: 'number-pool.delete', name, ifRevision: null } as const

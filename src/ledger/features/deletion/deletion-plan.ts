@@ -16,6 +16,7 @@ import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { enclosingBlockStateOf, fieldsMissingFromImage } from '../networks/networks.js'
 import type { Vlan } from '../networks/vlan-links.js'
+import { cutChangeCount, type GrantCuts, planGrantCuts } from '../teams/grant-cuts.js'
 import type { DeletionCommand } from './commands.js'
 import { type Contents, checkManages, ofContents, ofSharedLink, ofVlan } from './contents.js'
 import { checkNoClientsIn, checkScopesDisabled } from './leases.js'
@@ -28,6 +29,7 @@ export type DeletionPlan = Selection & {
   /** In tree order. */
   readonly networks: readonly PlannedNetwork[]
   readonly vlans: SiteVlans
+  readonly grantCuts: GrantCuts
 }
 
 type ContentKind = Exclude<keyof Contents, 'network'>
@@ -70,10 +72,13 @@ export function planDeletion(
   if (ungranted !== null) return ungranted
   if (nodes.size > TRANSACTION_ROWS_MAX) return tooLarge(what)
   const vlans = site === null ? NO_VLANS : vlansOfSite(context, site, nodes)
-  const rowsLeft = TRANSACTION_ROWS_MAX - vlans.own.length - vlans.pools.length
+  const grantCuts = planGrantCuts(context, { nodes })
+  if (isFailure(grantCuts)) return grantCuts
+  const rowsLeft =
+    TRANSACTION_ROWS_MAX - vlans.own.length - vlans.pools.length - cutChangeCount(grantCuts)
   const networks = readNetworks(context, selection, rowsLeft)
   if (isFailure(networks)) return networks
-  const plan = { ...selection, networks, vlans }
+  const plan = { ...selection, networks, vlans, grantCuts }
   const needsEmpty = command.type === 'site.delete' && !command.withContents
   const isStale = command.ifContents !== null && command.ifContents !== tokenOf(plan)
   const refused =

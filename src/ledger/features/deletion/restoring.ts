@@ -35,6 +35,7 @@ import type { Vlan } from '../networks/vlan-links.js'
 import { numberTaken } from '../numbers/number-taken-refusal.js'
 import { checkNameFree } from '../pools/pools.js'
 import { bringBack, bringBackAll } from '../restoring/bring-back.js'
+import { grantCutsOf, returnGrants } from '../teams/grant-returns.js'
 import { type Contents, checkManages, ofContents, ofSharedLink, ofVlan } from './contents.js'
 import { changedSince, type Deleted, readDeleted } from './deleted.js'
 import { resumedLease } from './leases.js'
@@ -58,6 +59,7 @@ export function undoDeletion(
     return refused === null
   })
   if (refused !== null) return refused
+  returnGrants(context, grantCutsOf(context, revision))
   if (context.version >= RESTORE_VERSION) recordUndoneDeletion(context, revision)
   const results = deleted.networks.map(
     ({ network }) => ({ type: 'network', network: restored.get(network.id) ?? network }) as const,

@@ -17,6 +17,7 @@ import { handOverWithoutGateway } from '../networks/network-deletion.js'
 import { deleteNetwork, heldReservationCount, networkInUse } from '../networks/networks.js'
 import { updateSubnet } from '../networks/subnets.js'
 import { deleteRange } from '../ranges/ranges.js'
+import { returnGrants } from '../teams/grant-returns.js'
 import { isChangedBack } from './changed-back.js'
 import { nodeOf } from './import-kept.js'
 import type { RowUndoRecord, UndoRecord } from './steps.js'
@@ -30,6 +31,7 @@ export function giveBack(context: CommandContext, { took = [], revision }: UndoR
     else if (taken.kind === 'lease') restore(context, taken.id)
     else if (taken.kind === 'run') closeRange(context, taken.id, revision)
     else if (taken.kind === 'gateway') returnGateway(context, taken)
+    else if (taken.kind === 'grant') returnGrants(context, [taken])
   }
 }
 

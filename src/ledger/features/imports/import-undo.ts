@@ -79,7 +79,12 @@ function undoStep(
 ): Refusal | null {
   if ('marked' in undoRecord)
     return undoMark(context, undoRecord, undoRecord.revision)?.refusal ?? null
-  if ('removed' in undoRecord) return undoRemoval(context, undoRecord)?.refusal ?? null
+  if ('removed' in undoRecord) {
+    const refused = undoRemoval(context, undoRecord)
+    if (refused === null) giveBack(context, undoRecord)
+    return refused?.refusal ?? null
+  }
+  context.isSparedByUndo = ({ revision }) => revision < importedAt
   const command = context.rights && commandLike(context, undoRecord)
   const decision =
     (command && refuseUngrantedStep(context, command)) ??

@@ -1,6 +1,7 @@
 // Creates a network with all its fields, at a given CIDR or in the lowest free block of another.
 
 import { isFailure } from '../../../lib/index.js'
+import { chooseOutsideGrants } from '../../core/access/granted-space.js'
 import { readTags } from '../../core/catalogue/tags.js'
 import { checkHoldHours, checkPrefixLength } from '../../core/checks.js'
 import { inFirstWithRoom } from '../../core/choice/first-with-room.js'
@@ -13,6 +14,8 @@ import { resolveVrfCidr, type VrfCidr } from '../../core/vrf-cidr.js'
 import { GATEWAY_END_VERSION } from '../../declarations/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'
+import { type Cidr, hostBits } from '../../space/address/range.js'
+import { offeredSpace, withEdgesFree } from '../../space/networks/network-node.js'
 import { countOffered } from '../../space/networks/usable-space.js'
 import { gatewayTextIn, isGatewayEnd } from './gateway-ends.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
@@ -88,7 +91,10 @@ function withChosenParent(
     kind: 'network',
     holder,
     wanted: `/${place.prefixLength}`,
-    hasRoom: ({ network }) => !isFailure(firstFreeSite(context, network.id, place.prefixLength)),
+    hasRoom: ({ network }) => {
+      const site = firstFreeSite(context, network.id, place.prefixLength)
+      return !isFailure(site) || (site.refusal.code === 'space-set-aside' && site)
+    },
     naming: ({ network }) => ({ ...command, place: { ...place, parentId: network.id } }),
   })
 }
@@ -126,10 +132,19 @@ function firstFreeSite(
   if (prefixLength < network.prefixLength) {
     return refuse({ code: 'larger-than-network', wanted, size: `/${network.prefixLength}` })
   }
-  const first = context.space.firstChildRange(parent, prefixLength)
-  if (first === null) {
-    const free = String(countOffered(parent))
-    return refuse({ code: 'no-space', networkId: parentId, wanted, free })
+  const noSpace = refuse({
+    code: 'no-space',
+    networkId: parentId,
+    wanted,
+    free: String(countOffered(parent)),
+  })
+  const lowest = (): Cidr | Refused => {
+    const first = offeredSpace(parent).firstBlock(hostBits(network.family, prefixLength))
+    return first === null ? noSpace : { family: network.family, first, prefixLength }
   }
-  return { vrfId: network.vrfId, cidr: { family: network.family, first, prefixLength } }
+  // A child network may use its parent's first and last address.
+  const cidr = withEdgesFree(parent, () =>
+    chooseOutsideGrants(context, parent, prefixLength, lowest),
+  )
+  return isFailure(cidr) ? cidr : { vrfId: network.vrfId, cidr }
 }

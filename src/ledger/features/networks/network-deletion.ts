@@ -13,12 +13,7 @@ import { formatCidr } from '../../space/address/cidr-text.js'
 import { networkRange, rangeContains, usableRange } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import { type Prepared, written } from './network-effects.js'
-import {
-  dropNetwork,
-  enclosingBlockStateOf,
-  prepareEmptyDeletion,
-  saveNetwork,
-} from './networks.js'
+import { enclosingBlockStateOf, prepareEmptyDeletion, saveNetwork } from './networks.js'
 import { prepareReshaping } from './reshape-networks.js'
 import { facetOf } from './subnets.js'
 
@@ -42,7 +37,7 @@ export function prepareDeletion(
     if (!command.toParent || parent === null || node.reservations === 0) return prepared
     const handOver = prepareHandOver(context, node, parent)
     if (!isFailure(handOver)) return handOver
-    return { ...prepared, write: () => passKeptOn(context, node, parent) }
+    return { ...prepared, write: () => passKeptOn(context, node, parent, prepared) }
   }
   const { refusal } = prepared
   if (refusal.code !== 'network-in-use' && refusal.code !== 'lease-in-the-way') return prepared
@@ -78,7 +73,12 @@ function prepareHandOver(
 }
 
 /** Deletes the network as an empty one, and gives the parent those of its kept addresses that are free there. */
-function passKeptOn(context: CommandContext, node: NetworkNode, parent: NetworkNode): Decision {
+function passKeptOn(
+  context: CommandContext,
+  node: NetworkNode,
+  parent: NetworkNode,
+  deletion: Prepared,
+): Decision {
   const isInBlock = enclosingBlockStateOf(context, node) !== 'none'
   const usable = usableRange(parent.network)
   const going = keptIn(context, node, node.range).filter(
@@ -88,9 +88,9 @@ function passKeptOn(context: CommandContext, node: NetworkNode, parent: NetworkN
     freeReserved(context, one)
     moveReservation(context, one, parent.network.id)
   }
-  dropNetwork(context, node)
+  const decision = deletion.write()
   for (const one of going) context.space.reserve(parent, networkRange(one))
-  return done()
+  return decision
 }
 
 /**

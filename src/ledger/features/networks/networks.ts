@@ -20,6 +20,7 @@ import type { Image } from '../../declarations/image.js'
 import { imageOf } from '../../declarations/record.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
+import { planGrantCuts, writeGrantCuts } from '../teams/grant-cuts.js'
 import { type Adoption, adopt, planAdoption } from './adoption.js'
 import { checkChildrenMayRise, checkRootsMayMeet } from './holder-clashes.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
@@ -156,12 +157,17 @@ export function prepareEmptyDeletion(
   const ranges = node.ranges?.count ?? 0
   if (liveClaims + reservations + ranges > 0)
     return networkInUse(context, id, liveClaims, reservations, ranges)
+  const cuts =
+    checkNoClients(context, node) ??
+    checkChildrenMayRise(node) ??
+    planGrantCuts(context, { nodes: [node] })
+  if (isFailure(cuts)) return cuts
   const write = () => {
+    writeGrantCuts(context, cuts)
     dropNetwork(context, node)
     return done()
   }
-  const effects = () => effectsOf(context, [node.network], [])
-  return checkNoClients(context, node) ?? checkChildrenMayRise(node) ?? { effects, write }
+  return { effects: () => effectsOf(context, [node.network], []), write }
 }
 
 /** Counts the reservations that prevent the network's deletion. */
@@ -188,7 +194,10 @@ export function networkInUse(
   })
 }
 
-/** Deletes a network without checking for claims. If it is a pool, history records the pool's deletion first. */
+/**
+ * Deletes a network without checking for claims. If it is a pool, history records the pool's deletion first. The caller
+ * must also cut the grants (`planGrantCuts`), once for all networks that it deletes.
+ */
 export function dropNetwork(context: CommandContext, node: NetworkNode): void {
   const { network } = node
   const { id } = network

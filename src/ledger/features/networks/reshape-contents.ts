@@ -24,6 +24,7 @@ import {
   usableRange,
 } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
+import type { GrantCuts } from '../teams/grant-cuts.js'
 import type { Adoption, NetworkContents } from './adoption.js'
 import type { Carry } from './carry/carry.js'
 import { claimCountOf, claimsOf, cutAfter, firstClaimOf } from './stretches.js'
@@ -48,6 +49,7 @@ export type Reshaping = {
   readonly sources: readonly NetworkNode[]
   readonly plans: readonly TargetPlan[]
   readonly carry: Carry
+  readonly grantCuts: GrantCuts
   /** The claims whose names are not published in their new VRF. */
   readonly unpublishedIds: ReadonlySet<number>
   /** The claims whose names stay out of a zone that grows with the network. */

@@ -35,8 +35,16 @@ import { formatCidr } from '../../space/address/cidr-text.js'
 import { cidrContains } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import { checkArrivingNames } from '../dns/arriving-names.js'
+import { cutChangeCount, planGrantCuts } from '../teams/grant-cuts.js'
 import { type Adoption, type NetworkContents, planAdoption } from './adoption.js'
-import { carried, carryChangeCount, planCarry, shiftsOf, warnOfCarry } from './carry/carry.js'
+import {
+  carried,
+  carryChangeCount,
+  planCarry,
+  shiftsOf,
+  warnOfCarry,
+  withoutShrinkingGrants,
+} from './carry/carry.js'
 import type { CarriedKind } from './carry/zones-and-grants.js'
 import { checkChildrenMayRegroup, checkClaimsMayMeet } from './holder-clashes.js'
 import { impactOf } from './impact/impact.js'
@@ -81,16 +89,23 @@ export function prepareReshaping(
   if (isFailure(plans)) return plans
   const unpublishedIds = decideNames(context, plans)
   if (isFailure(unpublishedIds)) return unpublishedIds
-  const carry = planCarry(context, asked === null ? [] : shiftsOf(before, targets), asked ?? [])
-  if (isFailure(carry)) return carry
+  const offered = planCarry(context, asked === null ? [] : shiftsOf(before, targets), asked ?? [])
+  if (isFailure(offered)) return offered
+  const grantCuts = planGrantCuts(context, {
+    nodes: sources,
+    successors: targets,
+    carried: carried(offered.grants).map(change => change.before),
+  })
+  if (isFailure(grantCuts)) return grantCuts
+  const carry = withoutShrinkingGrants(offered, grantCuts)
   // A zone that follows its network to another VRF keeps its hosts, but one that grows covers further hosts.
   const grown = carried(carry.zones).filter(zone => zone.before?.vrfId === zone.after.vrfId)
   const withheldIds = checkArrivingNames(context, grown)
   if (isFailure(withheldIds)) return withheldIds
-  const changeCount = changeCountOf(sources, plans) + carryChangeCount(carry) + withheldIds.size
-  const refused = checkRoomInHistory(context, changeCount)
+  const sideEffectCount = carryChangeCount(carry) + cutChangeCount(grantCuts) + withheldIds.size
+  const refused = checkRoomInHistory(context, changeCountOf(sources, plans) + sideEffectCount)
   if (refused !== null) return refused
-  const reshaping = { sources, plans, carry, unpublishedIds, withheldIds }
+  const reshaping = { sources, plans, carry, grantCuts, unpublishedIds, withheldIds }
   if (context.version >= CARRY_VERSION) warnOfReshaping(context, reshaping)
   if (asked !== null) warnOfEndedOwnerships(context, reshaping)
   return {

@@ -14,6 +14,7 @@ import { withNameAuthor } from '../../core/hosts/name-author.js'
 import { imageOf } from '../../declarations/record.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { withholdNames } from '../dns/arriving-names.js'
+import { writeGrantCuts } from '../teams/grant-cuts.js'
 import { adopt } from './adoption.js'
 import { writeCarry } from './carry/carry.js'
 import { enclosingBlockStateOf } from './networks.js'
@@ -26,6 +27,7 @@ import {
 } from './reshape-contents.js'
 
 export function writeReshaping(context: CommandContext, reshaping: Reshaping): readonly Network[] {
+  writeGrantCuts(context, reshaping.grantCuts)
   const networks = applyPlans(context, reshaping)
   withholdNames(context, reshaping.withheldIds)
   writeCarry(context, reshaping.carry)

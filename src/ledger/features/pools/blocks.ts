@@ -37,7 +37,8 @@ export function allocateBlock(
   if (stopped !== null) return stopped
   // Finds a free block; `claimChosenAddresses` below allocates it.
   const chosen = choosePoolBlock(context, node, prefixLength)
-  if (chosen === null) {
+  if (isFailure(chosen)) {
+    if (chosen.refusal.code !== 'no-space') return chosen
     const figures = { wanted: `/${prefixLength}`, free: String(node.space.freeCount) }
     return refuse({ code: 'pool-exhausted', kind: 'ip', pool: name, ...figures })
   }

@@ -36,6 +36,7 @@ import {
   networkInUse,
   planNetwork,
 } from '../networks/networks.js'
+import { planGrantCuts, writeGrantCuts } from '../teams/grant-cuts.js'
 
 const STRATEGIES: readonly PlacementStrategy[] = [
   'first',
@@ -116,8 +117,12 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
     return removePoolKeepNetwork(context, node)
   const reservations = heldReservationCount(context, node)
   if (reservations > 0) return networkInUse(context, node.network.id, 0, reservations)
-  const clash = checkNoClients(context, node) ?? checkChildrenMayRise(node)
-  if (clash !== null) return clash
+  const cuts =
+    checkNoClients(context, node) ??
+    checkChildrenMayRise(node) ??
+    planGrantCuts(context, { nodes: [node] })
+  if (isFailure(cuts)) return cuts
+  writeGrantCuts(context, cuts)
   const { rows, timeMs, revision } = context
   const { id: networkId } = node.network
   const deletion: PendingPoolDeletion = { kind: 'network', networkId, timeMs, revision }

@@ -17,6 +17,7 @@ import { hostsIn, nodeAndDescendants } from '../../space/networks/region-figures
 import { checkChildrenMayRise } from '../networks/holder-clashes.js'
 import { dropNetwork, heldReservationCount, networkInUse } from '../networks/networks.js'
 import { deleteRange } from '../ranges/ranges.js'
+import { planGrantCuts, writeGrantCuts } from '../teams/grant-cuts.js'
 import { findRegion } from './regions.js'
 
 /**
@@ -34,7 +35,9 @@ export function retireRegion(context: CommandContext, command: Command<'region.r
     checkUnused(context, node, cascade) ??
     checkNoClients(context, node) ??
     checkChildrenMayRise(node)
-  if (refused !== null) return refused
+  const cuts = refused ?? planGrantCuts(context, { nodes: [node] })
+  if (isFailure(cuts)) return cuts
+  writeGrantCuts(context, cuts)
   const hosts = hostsOf(context, node)
   for (const host of hosts) {
     const details = reason === null ? host.details : releasedDetails(host.details, reason)

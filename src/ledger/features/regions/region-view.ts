@@ -70,7 +70,7 @@ export class RegionView {
   /** The CIDR that `region.create` would pick; null if the country is full or unknown. @param country code or name */
   nextRegion(country: string): Cidr | null {
     const found = this.table.find(country)
-    return found === null ? null : nextRegion({ space: this.space, rows: this.rows }, found)
+    return found === null ? null : nextRegion(momentOf(this.state, this.rows), found)
   }
 
   /** The address that `hosts.create` would pick; null if the region is full, unknown or not `Active`. */

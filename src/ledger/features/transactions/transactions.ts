@@ -10,6 +10,7 @@ import { TRANSACTION_ROWS_MAX, TRANSACTION_STEPS_MAX } from '../../declarations/
 import { withDualStackPairs } from '../allocations/dual-stack.js'
 import { bringBack } from '../restoring/bring-back.js'
 import { returnMarks } from '../sources/undone-revision.js'
+import { grantCutsOf, returnGrants } from '../teams/grant-returns.js'
 import type { TransactionCommand } from './commands.js'
 import { resolveStep } from './step-references.js'
 
@@ -18,6 +19,11 @@ const limits = { stepsMax: TRANSACTION_STEPS_MAX, rowsMax: TRANSACTION_ROWS_MAX 
 export function decideTransaction(context: CommandContext, command: TransactionCommand): Decision {
   const { undoes } = command
   context.isUndo = undoes !== undefined
+  const cuts = undoes === undefined ? [] : grantCutsOf(context, undoes)
+  if (undoes !== undefined) {
+    const partIds = new Set(cuts.flatMap(cut => cut.partIds))
+    context.isSparedByUndo = ({ id, revision }) => revision < undoes || partIds.has(id)
+  }
   const decided = decideSteps(
     context,
     command.steps,
@@ -30,6 +36,7 @@ export function decideTransaction(context: CommandContext, command: TransactionC
     context.version >= WHOLE_LISTS_VERSION ? limits : bulkLimits,
   )
   if (isFailure(decided)) return decided
+  returnGrants(context, cuts)
   if (undoes !== undefined) returnMarks(context, undoes)
   return answer({ type: 'transaction', results: decided.results })
 }

@@ -8,7 +8,7 @@ import { assert } from '../../../lib/index.js'
 import type { Allocation, Network } from '../../core/entities.js'
 import type { Family } from '../address/family.js'
 import type { AddressRange, Cidr } from '../address/range.js'
-import { hostBits, rangeSize } from '../address/range.js'
+import { rangeSize } from '../address/range.js'
 import type { EndedClaim } from '../free-space/block-choice.js'
 import { makeBlockChoice } from '../free-space/make-block-choice.js'
 import type { UndoList } from '../undo-list.js'
@@ -22,10 +22,8 @@ import {
   gatewayOf,
   makeNode,
   type NetworkNode,
-  offeredSpace,
   unusableEdges,
   usableWithin,
-  withEdgesFree,
 } from './network-node.js'
 import { OutsideNetworks } from './outside-networks.js'
 import { releaseRest, takeFreeParts } from './partial-ranges.js'
@@ -97,13 +95,6 @@ export class AddressSpace {
   /** The top-level networks of the VRF and family, in address order. */
   roots(vrfId: number, family: Family): readonly NetworkNode[] {
     return this.forest.rootsOf(vrfId, family)
-  }
-
-  /** Start of the lowest free range for a child network of that length. It may include the parent's edges. */
-  firstChildRange(node: NetworkNode, prefixLength: number): bigint | null {
-    return withEdgesFree(node, () =>
-      offeredSpace(node).firstBlock(hostBits(node.network.family, prefixLength)),
-    )
   }
 
   /**

@@ -3,6 +3,7 @@
 import {
   type Change,
   isAtLeast,
+  isGrantCut,
   parseCidr,
   placeOfNetwork,
   type Refusal,
@@ -51,9 +52,13 @@ async function requireMayUndo(access: Access, last: Change): Promise<void> {
   if (rights === null || rights.permits('update')) return
   const { revision, origin } = last
   const [first = last] = iterateChangesOf(service.internal.store, revision)
-  // No team member sees the event of a rename, and a NAT link is restored without being seen.
+  // No team member sees the event of a rename, and NAT links and grants are restored without being seen.
   const hasHiddenChange = [first, last].some(
-    one => one.action !== 'site.renamed' && !changesOnlyNat(one) && seenOf(access, one) === null,
+    one =>
+      one.action !== 'site.renamed' &&
+      !changesOnlyNat(one) &&
+      !isGrantCut(one) &&
+      seenOf(access, one) === null,
   )
   if (hasHiddenChange && origin.userId !== caller?.user.id)
     throw new ServiceRefused({ code: 'change-not-found', revision })

@@ -5,6 +5,7 @@ import {
   type Change,
   type Command,
   imageOf,
+  isGrantCut,
   isRestorableDeletion,
   isSignedInAdmin,
   permissionOfStep,
@@ -59,12 +60,14 @@ export async function undoRevision<Answer>(
   await access.read()
   // The whole state: all that the steps touch is shown to the caller, and the ledger checks each step.
   const { store } = access.service.internal
-  const { rest: changes, steps: natSteps } = await changesOf(access, store, revision)
+  const { rest: all, steps: natSteps } = await changesOf(access, store, revision)
   const checksRole = !access.rights?.isConfined
-  if (isRestorableDeletion(changes)) {
+  if (isRestorableDeletion(all)) {
     if (checksRole) await access.require('update')
     return submit({ type: 'deletion.undo', revision })
   }
+  // The ledger brings back the grants that ended or shrank with a network, whoever undoes the change.
+  const changes = all.filter(change => !isGrantCut(change))
   const steps = [...stepsFor(access, store, changes), ...natSteps]
   // Also where anybody may undo, only an admin changes grants.
   const principal = access.caller && { ...access.caller.principal, permission: 'read' as const }
@@ -95,7 +98,7 @@ async function changesOf(access: Access, view: View, revision: number): Promise<
   }
   const needsGrants = rights !== null && !rights.permits('update')
   const planned = needsGrants ? undoNatLinks(changes) : { steps: [], rest: changes }
-  if (planned.rest.some(isHidden))
+  if (planned.rest.some(change => !isGrantCut(change) && isHidden(change)))
     throw new ServiceRefused(
       changes[0]?.origin.userId === caller?.user.id
         ? { code: 'not-undoable', why: PARTLY_HIDDEN }

@@ -52,8 +52,10 @@ export function resolvePairs(
     if ((to === null) === (parent === undefined))
       throw invalid(field, parent ?? '', 'needs either a target or a parent')
     if (to === null) {
-      const others = [...sources, ...earlier, ...named.flatMap(cidr => cidr ?? [])]
-      to = nextFreeBlock(reads, requireNetwork(field, parent ?? ''), from, others)
+      const network = requireNetwork(field, parent ?? '')
+      const setAside = reads.plan.setAside(network.id, access.principal)
+      const others = [...sources, ...earlier, ...named.flatMap(cidr => cidr ?? []), ...setAside]
+      to = nextFreeBlock(reads, network, from, others)
     }
     if (to === null)
       throw invalid(field, parent ?? '', `has no free block like ${formatCidr(from)}`)

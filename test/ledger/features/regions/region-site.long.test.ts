@@ -3,7 +3,7 @@
 
 import fc from 'fast-check'
 import type { Country } from '../../../../src/ledger/features/regions/entities.js'
-import { nextRegion } from '../../../../src/ledger/features/regions/region-queries.js'
+import { lowestFreeRegion } from '../../../../src/ledger/features/regions/region-queries.js'
 import {
   formatAddress,
   formatCidr,
@@ -12,6 +12,7 @@ import {
   type Reservation,
 } from '../../../../src/ledger/index.js'
 import { AddressSpace } from '../../../../src/ledger/space/networks/address-space.js'
+import { rangeOfX } from '../../../../src/ledger/space/networks/region-cidr.js'
 import { UndoList } from '../../../../src/ledger/space/undo-list.js'
 import { runs } from '../../../support/depth.js'
 import { t } from '../../../support/tap.js'
@@ -96,10 +97,9 @@ t.test('reservations outside any network are read in pages', async t => {
     },
   } as unknown as World['rows']
   const space = new AddressSpace(new UndoList())
-  t.equal(nextRegion({ space, rows }, COUNTRY), null)
+  t.equal(lowestFreeRegion({ space, rows }, rangeOfX(COUNTRY.xFirst, COUNTRY.xLast)), null)
   t.ok(queryCount < 16, `${queryCount} times`)
-  const [xFirst, xLast] = [250, 252]
-  t.equal(nextRegion({ space, rows }, { ...COUNTRY, xFirst, xLast })?.first, BASE + 512n * 256n)
+  t.equal(lowestFreeRegion({ space, rows }, rangeOfX(250, 252))?.first, BASE + 512n * 256n)
 })
 
 t.test('a country full of small allocations or networks is not scanned one by one', async t => {

@@ -2,6 +2,7 @@
 import { Type } from '@sinclair/typebox'
 import {
   type Allowance,
+  cidrOfScope,
   type Grant,
   highestLevel,
   placeCovers,
@@ -102,6 +103,9 @@ const listGrants = defineRoute({
     user: Type.Optional(nameSchema),
     team: Type.Optional(nameSchema),
     ...scopeFields,
+    without_network: Type.Optional(
+      Type.Boolean({ description: 'Only the grants on a CIDR that is not a network.' }),
+    ),
     ...pageParameters(PAGE_LIMIT_MAX),
     q: searchParameter('Every word must occur in the user, team, VRF, CIDR, pool or zone.'),
     count: countParameter,
@@ -117,6 +121,7 @@ const listGrants = defineRoute({
       .filter(grant => userId === null || grant.userId === userId)
       .filter(grant => teamId === null || grant.teamId === teamId)
       .filter(grant => scope === null || bearsOn(grant, scope))
+      .filter(grant => !query.without_network || lacksNetwork(call, grant))
     const found =
       query.q === undefined ? grants : await grantsWithWords(call, grants, searchWords(query.q))
     const answer = await answerList(
@@ -251,6 +256,11 @@ function holderOf(call: Call, { user, team }: { readonly user?: string; readonly
     userId: user ? requireUser(call, user).id : null,
     teamId: team ? requireTeam(call, team).id : null,
   }
+}
+
+function lacksNetwork(call: Call, { scope }: Grant): boolean {
+  const cidr = cidrOfScope(scope)
+  return cidr !== null && call.view.reads.surroundings(scope.id, cidr, 0).exact === null
 }
 
 function bearsOn(grant: Grant, scope: Scope): boolean {

@@ -46,7 +46,7 @@ export const deleteSite = defineRoute({
   tag: 'Sites',
   summary: "Delete a site's networks and VLANs",
   description:
-    'Networks of other sites, shared VLANs, zones and grants stay. One undo restores everything.',
+    'Networks of other sites, shared VLANs and zones stay. Grants end with their networks, unless they are your own. One undo restores everything.',
   permission: 'update',
   scoped: true,
   query: Type.Object({ ...dryRunField, ...contentsParameters }),

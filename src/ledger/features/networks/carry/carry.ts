@@ -1,6 +1,8 @@
 // Decides what follows a reshaped network, warns of what stays behind, and writes the rest.
+
 import { valueAt } from '../../../../lib/index.js'
-import { type Grant, scopeKey } from '../../../core/access/entities.js'
+import { type Grant, type Scope, scopeKey } from '../../../core/access/entities.js'
+import { placeCovers, placeOfScope } from '../../../core/access/places.js'
 import { isSignedInAdmin } from '../../../core/access/token-limits.js'
 import { sees } from '../../../core/access/touch.js'
 import type { CommandContext } from '../../../core/command-context.js'
@@ -11,6 +13,7 @@ import { formatCidr } from '../../../space/address/cidr-text.js'
 import { cidrContains } from '../../../space/address/range.js'
 import { ZoneTable, type ZoneView } from '../../dns/zone-table.js'
 import { storeZone } from '../../dns/zones.js'
+import type { GrantCuts } from '../../teams/grant-cuts.js'
 import { type GrantChange, grantsFollowing, replaceGrant, scopeOfNetwork } from './grants.js'
 import { type ZoneChange, zonesFollowing } from './zones.js'
 import type { CarriedKind, Followers, Shift } from './zones-and-grants.js'
@@ -53,6 +56,20 @@ export function planCarry(
   if (grants.follows && grants.obstacle !== null)
     return refuse({ code: 'carry-not-permitted', what: 'grants' })
   return { shifts, zones, grants }
+}
+
+/** A grant that shrinks with its network follows it without being asked to. */
+export function withoutShrinkingGrants(carry: Carry, { cuts }: GrantCuts): Carry {
+  const partsByGrant = new Map(cuts.map(({ grant, parts }) => [grant, parts]))
+  const changes = carry.grants.changes.filter(
+    ({ before, scope }) => !partsByGrant.get(before)?.length || !isInside(scope, before.scope),
+  )
+  const obstacle = changes.length === 0 ? null : carry.grants.obstacle
+  return { ...carry, grants: { ...carry.grants, changes, obstacle } }
+}
+
+function isInside(inner: Scope, outer: Scope): boolean {
+  return placeCovers(placeOfScope(outer), placeOfScope(inner))
 }
 
 export function carried<Change>({ follows, changes }: Carriage<Change>): readonly Change[] {

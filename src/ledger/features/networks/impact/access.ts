@@ -39,7 +39,11 @@ export function accessChanges(
   const pieces = piecesOf(context, reshaping)
   const nearby = grantsNear(context, reshaping)
   const scopes = new Map(carried(reshaping.carry.grants).map(one => [one.before, one.scope]))
-  const followed = (grant: Grant) => ({ ...grant, scope: scopes.get(grant) ?? grant.scope })
+  const cuts = new Map(reshaping.grantCuts.cuts.map(({ grant, parts }) => [grant, parts]))
+  const followed = (grant: Grant): Grant[] =>
+    cuts.get(grant)?.map(cidr => ({ ...grant, scope: { ...grant.scope, cidr } })) ?? [
+      { ...grant, scope: scopes.get(grant) ?? grant.scope },
+    ]
   const found = { gain: [] as AccessChange[], lose: [] as AccessChange[] }
   // The members of a team mostly have the same rights.
   const known = new Map<string, Differences>()
@@ -57,8 +61,8 @@ export function accessChanges(
         return new Rights(user.id, user.role, all, narrowing)
       }
       const before = rightsBy(grants)
-      const follows = grants.some(grant => scopes.has(grant))
-      const after = follows ? rightsBy(grants.map(followed)) : before
+      const follows = grants.some(grant => scopes.has(grant) || cuts.has(grant))
+      const after = follows ? rightsBy(grants.flatMap(followed)) : before
       const own = follows && narrowing ? piecesOfScopes(reshaping, narrowing.scopes) : []
       differences = compare(context, [...pieces, ...own], [before, after], budget)
       known.set(key, differences)
