@@ -129,6 +129,17 @@ t.test('plaintext links end when the upgrade is final, and the status says why',
   t.match(await one.transport.identify(address), { nodeId: 2 }, 'it can still be identified')
 })
 
+t.test('a plaintext node of another cluster is still told so, in both directions', async t => {
+  const one = await startNode(t, { nodeId: 1, judge: () => TOO_OLD })
+  await t.rejects(dialRaw(t, one, 2, { clusterId: 7 }), /node 2 belongs to cluster 7/)
+  const port = await listenRaw(t, 2, () => {}, { clusterId: 7 })
+  t.match(await dialFailureAt(one, port), { code: 'wrong-cluster' })
+  t.match(one.refused, [
+    { by: 'us', refusal: { code: 'wrong-cluster' } },
+    { by: 'them', refusal: { code: 'wrong-cluster' } },
+  ])
+})
+
 t.test('the status keeps the refusal of a plaintext peer that has exited since', async t => {
   const one = await startNode(t, { nodeId: 1, judge: () => TOO_OLD })
   const stopped = await startNode(t, { nodeId: 2 })

@@ -6,6 +6,7 @@ import {
   COMMAND_VERSION,
   unknownAddressOf,
 } from '../../../src/ledger/index.js'
+import { connectionErrorOf } from '../../../src/service/cluster/connection-error.js'
 import { examineMembers } from '../../../src/service/cluster/examine.js'
 import type { Examination, MemberReport } from '../../../src/service/cluster/health.js'
 import type { Service } from '../../../src/service/index.js'
@@ -314,6 +315,16 @@ t.test('a link that is down for its host name does not blame a firewall', async 
   }
   t.match(messageFor('unknown-name'), /check name resolution, .*ipam-3:5001: the reason/)
   t.match(messageFor('timeout'), /check the firewalls/)
+})
+
+t.test('a follower’s refusal of an outdated node outranks the leader’s closed port', async t => {
+  const reports = ['refused', 'program-too-old'].map((code, index) => {
+    const failure = { code, address: 'ipam-3:5001', reason: 'the reason' }
+    const down = { outgoing: 'down', incoming: 'down', roundTripMs: null } as const
+    const ownFacts = { ...facts, links: [{ ...down, nodeId: 3, failure }] }
+    return { nodeId: index + 1, answers: true, facts: ownFacts, clockOffsetMs: 0, software }
+  })
+  t.match(connectionErrorOf(3, reports, 1), { code: 'program-too-old', from: 2 })
 })
 
 t.test('a node that answers but does not keep up needs attention', async t => {
