@@ -31,7 +31,8 @@ export function withNameAuthor(
   before: Allocation | null,
   set: NameEdit = {},
 ): Allocation {
-  if (context.version < NAME_OWNER_VERSION) return host
+  const isCreatorsChoice = before === null && !context.rights?.narrowing
+  if (isCreatorsChoice || context.version < NAME_OWNER_VERSION) return host
   const fallback = host.creatorId ?? ANY_MANAGER
   const hasAuthor = host.hostname !== null && !isClientNamed(host)
   const author = hasAuthor ? nextAuthor(context, host, before, set) : fallback
