@@ -22,7 +22,14 @@ t.test('deletion', async t => {
     }
     t.has(await warnings(), [{ details: { site: 'Bad Ems', count: 1, names: '10.1.2.0/24' } }])
     await admin('PATCH networks/net-1', { site: 'Bad Ems' })
-    t.same(await warnings(), [])
+    t.same(await warnings(), [
+      {
+        code: 'grants-shrink',
+        message:
+          'This change takes the space that it frees out of 1 grant (anna: 10.1.0.0/16), so that the next tenant is not exposed.',
+        details: { count: 1, names: 'anna: 10.1.0.0/16' },
+      },
+    ])
     await admin('PATCH networks/net-1', { site: null })
   })
 

@@ -115,6 +115,7 @@ t.test('a scope cut by a split shows what happened inside it, and only that', as
   t.equal((await anna('POST', `/changes/${split}/undo`)).status, 404)
   const shown = await history()
   await admin('POST', `/networks/${low.id}/merge`, { with: [high.id] })
+  await grant(OWN)
   await admin('PATCH', `/allocations/${id}`, { hostname: 'secret-again' })
   t.strictSame((await history()).slice(-shown.length), shown, 'a merge hides nothing of before')
   t.notMatch((await anna('GET', '/changes')).text, /secret|\/23/)
@@ -127,6 +128,7 @@ t.test('a network that grows out of the scope keeps its past, and shows no prese
   await grant(OWN)
   const web = await allocate(id, '10.1.2.5', 'web')
   await admin('POST', `/networks/${id}/resize`, { cidr: '10.1.2.0/23' })
+  await grant(OWN)
   const later = await allocate(id, '10.1.2.6', 'secret')
   t.equal((await anna('GET', '/addresses/10.1.2.5/history?at=now')).json.state, 'nobody')
   for (const each of [web, later]) await admin('POST', `/allocations/${each.id}/release`)
@@ -138,9 +140,10 @@ t.test('a network that grows out of the scope keeps its past, and shows no prese
 })
 
 t.test('what moves to another VRF keeps its past here, and shows nothing of there', async t => {
-  const { anna, admin, own, allocate } = await startPlan(t)
+  const { anna, admin, own, allocate, grant } = await startPlan(t)
   await admin('POST', '/vrfs', { name: 'far' })
   await admin('POST', `/networks/${own}/move`, { vrf: 'far' })
+  await grant(OWN)
   await allocate(own, '10.1.2.9', 'secret')
   const { json, text } = await anna('GET', '/changes')
   t.equal(json.pagination.total, 8, 'four were made, and four left')

@@ -101,10 +101,10 @@ t.test('a member gets counts and names only of what she sees', async t => {
   await fill(await network('10.10.1.0/24'), 8)
   await fill(await network('10.20.0.0/24', 'Bonn'), 3)
   await fill(await network('10.21.0.0/24', 'Bonn'), 9)
-  await grant('10.10.1.0/24')
-  await grant('10.20.0.0/24')
   await remove('/sites/secret')
   await remove('/sites/Bonn')
+  await grant('10.10.1.0/24')
+  await grant('10.20.0.0/24')
   const actions = await anna('GET', '/audit?group_by=revision&limit=2')
   t.has(actions.json, [
     { details: 'Deleted site Bonn', change_count: 4 },

@@ -76,6 +76,7 @@ t.test('without carry, the dry run and the answer say what stays behind', async 
     'zones-stay-behind',
     'grants-stay-behind',
     'tokens-stay-behind',
+    'grants-end',
   ])
   t.same((await admin(`POST ${OFFICE}/resize`, GROWN)).json.warnings, preview.json.warnings)
   t.equal((await anna(`GET ${OFFICE}`)).status, 404)
@@ -163,7 +164,7 @@ t.test('a zone follows into another VRF only with all its networks', async t => 
   const move = (more: object) => admin(`POST ${OFFICE}/move`, { vrf: 'lab', ...more })
   const preview = await move({ dry_run: true })
   t.equal(records(preview.json.names.vanish)[0], 'printer.corp.example 10.2.0.5')
-  t.same(codes(preview), ['zones-stay-behind', 'grants-stay-behind', 'names-vanish'])
+  t.same(codes(preview), ['zones-stay-behind', 'grants-stay-behind', 'names-vanish', 'grants-end'])
   const before = await plan()
   t.same(codes(await move(BOTH)), [])
   t.same(await listed(anna, 'allocations', 'fqdn'), ['printer.corp.example'])

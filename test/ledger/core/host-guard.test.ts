@@ -111,7 +111,7 @@ t.test('two addresses that get a name together do not vouch for each other', asy
   const { world, add, mia } = start()
   add(HERS, 'db')
   add(HERS, 'db')
-  const { revision } = world.run(deleteWithContents(HERS))
+  const { revision } = mia.run(deleteWithContents(HERS))
   add(THEIRS, 'db')
   t.match(mia.tries(undoDeletion(revision)), NAME_REFUSED)
   t.equal(world.ledger.network(HERS), null)

@@ -159,8 +159,8 @@ t.test('a team member restores no network that she could not create', async t =>
   for (const [commands, prefixLengthMin, answer] of rows) {
     const world = company()
     for (const command of commands) world.result(command)
-    world.result(grant(MIA, 'manage', '10.3.0.0/16', { prefixLengthMin }))
     const undo = deleted(world, deleteWithContents(3))
+    world.result(grant(MIA, 'manage', '10.3.0.0/16', { prefixLengthMin }))
     const said = new Caller(world, MIA).tries(undo)
     t.match(said, answer)
     if (said !== 'ok') t.ok(world.run(undo).ok, 'an admin still can')

@@ -103,6 +103,8 @@ t.test('only the owner or an admin uses a source, and each step needs a grant', 
   const removals = [2, 3].map(id => removal('network', world.networkRow(id)))
   t.equal(world.sync(removals, 'aws', one => mia.run(one)).length, 1)
   t.same([world.networkRow(2), world.networkRow(3).sourceId], [null, 1])
+  // The removal ended the grant of max together with its only network.
+  world.result(grant(MAX, 'manage', '10.0.0.0/17'))
   t.equal(root.tries({ type: 'user.delete', id: MIA, ifRevision: null }), 'ok')
   t.equal(
     max.tries({ type: 'source.forget', name: 'aws' }),
