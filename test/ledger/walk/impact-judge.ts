@@ -8,6 +8,7 @@ import {
   formatAddress,
   type Impact,
   isDhcpOn,
+  isGrantCut,
   type Outcome,
   SHOWN_MAX,
 } from '../../../src/ledger/index.js'
@@ -40,7 +41,7 @@ export class ImpactJudge {
   events: string[] = []
   #last: { readonly revision: number; readonly before: State } | null = null
 
-  constructor(private readonly episode: Pick<Episode, 'reads' | 'names' | 'devices'>) {}
+  constructor(private readonly episode: Pick<Episode, 'ledger' | 'reads' | 'names' | 'devices'>) {}
 
   /** Call before the step. @returns what to call after the other judges, which throws what is wrong */
   watch(step: Step, said: Impact | undefined): (outcome: Outcome) => void {
@@ -61,7 +62,13 @@ export class ImpactJudge {
       ok(said.isComplete, 'a dry run of a small plan is incomplete')
       const trial = { said, before, after: this.#look(step), devices, ...asker }
       for (const check of [checkNames, checkAccess, checkScopes, checkClients]) check(trial)
-      checkCarry(trial, command)
+      // The grant judge checks the grants that end or shrink with a network.
+      const cuts = this.episode.ledger.rows.changesOf(revision).filter(isGrantCut)
+      const uncut = (state: State): State => ({
+        ...state,
+        grants: new Map([...state.grants].filter(([id]) => !cuts.some(one => one.entityId === id))),
+      })
+      checkCarry({ ...trial, before: uncut(before), after: uncut(trial.after) }, command)
       this.events = eventsOf(trial)
       this.#last = { revision, before }
     }

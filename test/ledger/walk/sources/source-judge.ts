@@ -33,6 +33,8 @@ export class SourceJudge {
       const images = `${JSON.stringify(before)}\n  ${JSON.stringify(after)}`
       throw new Error(`a source ${what}: ${action}\n  ${entity} ${entityId}\n  ${images}`)
     }
+    // The grant judge checks the grants that end or shrink with a network.
+    if (entity === 'grant' && (before ?? after)?.with_network) return
     if (before === null) {
       const isEntry = ['network', 'allocation', 'reservation'].includes(entity)
       if (isEntry && after?.source_id !== sourceId) fail('does not own what it created')
