@@ -267,3 +267,11 @@ t.test(
     t.match(await anna(COPY, pair('10.1.2.0/24', '10.1.5.0/24'), key), { status: 422 })
   },
 )
+
+t.test("a target that is chosen in a parent skips somebody else's grant", async t => {
+  const { admin, grant } = await startScoped(t, 'manage')
+  await admin('POST networks', { cidr: '172.16.0.0/16' })
+  grant(inDefault('172.16.0.0/24'), 'view')
+  const { json } = await admin(COPY, { pairs: [{ from: '10.1.2.0/24', parent: '172.16.0.0/16' }] })
+  t.match(await admin(`GET imports/${json.id}/rows`), { json: [{ value: '172.16.1.0/24' }] })
+})

@@ -129,7 +129,8 @@ function listCommand(io: ProcessIo): Command {
   return command.action(async (network: string) => {
     const { client, output } = contextOf(command, io)
     const scope = await readScope(client, network)
-    const [rows, rangeText] = [scope.rules, await rangeTextsOf(client, scope)]
+    const rows = scope.rules
+    const rangeText = await rangeTextsOf(client, scope)
     const columns: Column<Rule>[] = [
       { title: 'NAME', value: row => row.name, text: true },
       { title: 'MATCHES', value: matchText, text: true },

@@ -9,6 +9,7 @@ import {
 import { t } from '../../../support/tap.js'
 import { deleteSite, deleteWithContents, undoDeletion } from '../../deletion-commands.js'
 import { Caller, cidrScope, grant, JOE, MAX, MIA, ROOT, worldOfMembers } from '../../granted.js'
+import { region } from '../../regions-world.js'
 import { merge, move, resize, split, vrf } from '../../reshaping.js'
 import { removal } from '../../source-commands.js'
 import {
@@ -194,5 +195,13 @@ t.test('a change that would cut too many grants is refused', t => {
   for (let addressesMax = 1; addressesMax <= 11; addressesMax++)
     world.result(grant(MIA, 'manage', '2001:db8::/32', { addressesMax }))
   t.match(world.refusal(deleteNetwork(1)), { code: 'too-many-grant-changes', rows: 11 * 96 })
+  t.end()
+})
+
+t.test("the next free region skips the space of somebody else's grant", t => {
+  const world = worldOfMembers()
+  const lowest = worldOfMembers().network(region('US'))
+  world.result(grant(MIA, 'manage', formatCidr(lowest)))
+  t.equal(world.network(region('US')).first, lowest.first + 256n)
   t.end()
 })
