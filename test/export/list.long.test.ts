@@ -94,6 +94,10 @@ t.test(
     t.same(await linesOf(anna, 'family=6'), [])
     await make('networks', { cidr: '10.2.0.128/28' })
     await fails('tags=web')
+    // The grant has ended with the resize. A new one covers the subnet, but not the hosts of its parent.
+    await fails('network=10.2.0.128/28')
+    grant(inDefault('10.2.0.0/24'))
+    await fails('tags=web')
     t.same(await linesOf(anna, 'network=10.2.0.128/28'), [])
     grant(inDefault('10.2.0.0/23'))
     t.same(await linesOf(anna, 'tags=web'), ['10.1.2.2/31', '10.2.0.1/32'])
@@ -103,6 +107,7 @@ t.test(
     const closed = await make('networks', { cidr: '10.5.1.0/24' })
     await admin(`DELETE networks/${closed.id}`)
     t.same(await linesOf(anna, 'network=10.5.1.0/24&entries=network'), [], 'a deleted network')
+    grant(inDefault('10.5.0.0/16'))
     await make('networks', { cidr: '10.5.2.0/24' })
     for (const ip of ['10.5.2.1', '10.5.9.1']) await make('allocations', { ip })
     t.same(await linesOf(anna, 'network=10.5.0.0/16'), ['10.5.2.1/32'], "a parent's own address")

@@ -16,6 +16,7 @@ import { occupantPages } from '../addresses/addresses.js'
 import { ANY_CHANGE, searchChanges } from '../history/changes/search-changes.js'
 import { TimeSlicer } from '../time-slicer.js'
 import type { Visibility } from '../visibility/visibility.js'
+import { type EndedScope, endedScopes } from './ended-scopes.js'
 import { type ListSelection, listedKindOf } from './list-entries.js'
 import { contains, overlaps } from './selection.js'
 
@@ -48,14 +49,34 @@ export class ScopeGapSearch {
     const scopes = this.visibility
       .cidrs(vrf.id)
       .filter(scope => cidr === null || overlaps(cidr, scope))
-    // A /0 stands for a family, and firewalls poll both families even if they have only one.
-    if (cidr?.prefixLength && scopes.length === 0) return { failure: 'outside-scope', cidr }
     for (const scope of scopes) {
       const gap = await this.#gapIn(scope)
       if (gap !== null) return { failure: 'in-hidden-network', cidr: gap }
       await this.#slicer.pauseIfDue()
     }
-    return null
+    let isInScope = scopes.length > 0
+    for await (const ended of endedScopes(this.access, vrf.id, this.signal)) {
+      if (await this.#hasLostEntries(ended))
+        return { failure: 'in-hidden-network', cidr: ended.cidr }
+      // The list of a deleted network must become empty, or the firewall would admit the next tenant's hosts.
+      isInScope ||= cidr !== null && overlaps(cidr, ended.cidr)
+    }
+    // A /0 stands for a family, and firewalls poll both families even if they have only one.
+    return cidr?.prefixLength && !isInScope ? { failure: 'outside-scope', cidr } : null
+  }
+
+  /** A grant ends when its network grows beyond it. The hosts are still there, so they must not just leave the list. */
+  async #hasLostEntries(ended: EndedScope): Promise<boolean> {
+    const { vrf, kinds } = this.selection
+    const { containing, inside } = this.visibility.whole.surroundings(vrf.id, ended.cidr, 1)
+    const parent = containing.at(-1)
+    // A network that was created later belongs to the next tenant.
+    if (parent === undefined || parent.createdMs > ended.timeMs) return false
+    if (!this.#mayLackEntries(ended.cidr)) return false
+    const listsParent = kinds.has('network') && this.#mayHaveLabels(parent, [])
+    const hasGrown = this.#hasGrownOver(parent, ended)
+    if (listsParent && hasGrown) return true
+    return (hasGrown || inside.length === 0) && this.#hasEntriesIn(parent, ended.cidr)
   }
 
   async #gapIn(scope: Cidr): Promise<Cidr | null> {

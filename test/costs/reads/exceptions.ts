@@ -132,7 +132,7 @@ const unindexed: readonly Exception[] = [
       '/api/v1/dhcp/scopes': 'plain next-page',
       '/api/v1/vlans': 'site',
       '/api/v1/sites/:name': 'plain',
-      '/api/v1/grants': 'plain vrf cidr pool zone q count next-page',
+      '/api/v1/grants': 'plain vrf cidr pool zone q without_network count next-page',
       '/api/v1/export': 'format site',
       '/api/v1/export/warnings': 'format site',
       '/api/dcim/sites/': '* -id -offset -fields',
