@@ -1,5 +1,6 @@
 // Deletes a site or a network with its contents, undoes that at once, and checks that everything is back.
 import { deepStrictEqual } from 'node:assert'
+import { EMPTY_DETAILS } from '../../../src/ledger/core/claims/allocation-details.js'
 import {
   type Allocation,
   type Command,
@@ -26,7 +27,20 @@ export function deleteAndUndo(
   if (!deletion?.ok) return
   const undo = apply({ type: 'deletion.undo', revision: deletion.revision })
   if (undo?.ok === false) throw new Error(`the undo of a deletion is refused: ${undo.refusal.code}`)
-  deepStrictEqual(stateOf(draw), before, 'the undo of a deletion leaves another state')
+  // A name that a member chose stays unpublished if it has another owner, and the undo must then say so.
+  const withholdsName = undo?.warnings?.some(({ code }) => code === 'name-not-published')
+  const comparable = (state: unknown): unknown => (withholdsName ? asPublished(state) : state)
+  deepStrictEqual(
+    comparable(stateOf(draw)),
+    comparable(before),
+    'the undo of a deletion leaves another state',
+  )
+}
+
+function asPublished(state: unknown): unknown {
+  return JSON.parse(JSON.stringify(state), (key, value) =>
+    key === 'details' ? { ...EMPTY_DETAILS, ...value, unpublished: false } : value,
+  )
 }
 
 /**
