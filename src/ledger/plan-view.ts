@@ -242,6 +242,11 @@ export class PlanView extends NextFreeView {
     return servingNode(this.state().space.node(networkId))?.network ?? null
   }
 
+  /** Whether any grant has been revoked, or has ended with its network. */
+  hasDeletedGrants(): boolean {
+    return this.rows.lastId('grant') > this.state().identities.access.grantCount
+  }
+
   /** What one log entry did to networks, in order, as far as history has kept it. */
   networkChangesOf(revision: number): readonly Change[] {
     return this.rows.changesOf(revision).filter(({ entity }) => entity === 'network')

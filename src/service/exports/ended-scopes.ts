@@ -14,7 +14,11 @@ export async function* endedScopes(
   if (rights === null) return
   const { userId, narrowing } = rights
   const { store } = service.internal
-  const teams = store.reads.identities().teamsOf(userId)
+  const identities = store.reads.identities()
+  // The search fails while the index is being built, so it is avoided wherever it cannot find anything.
+  const readsByRole = identities.user(userId)?.role !== 'member'
+  if (readsByRole || !store.reads.plan.hasDeletedGrants()) return
+  const teams = identities.teamsOf(userId)
   const query = { ...ANY_CHANGE, actions: ['grant.deleted'] } as const
   for await (const change of searchChanges(store, query, signal)) {
     const { entityId, before, revision, timeMs } = change

@@ -139,6 +139,7 @@ export function scopedPlan(visibility: Visibility): PlanReads {
     wireOf: ifShown(visibility, (id: number) => wireAsSeen(plan.wireOf(id)), null),
     wireNaming: address => wireAsSeen(plan.wireNaming(address)),
     networkChangesOf: closed(visibility),
+    hasDeletedGrants: closed(visibility),
     // Asked only about an allocation that is visible.
     promisesOf: (claim, nowMs) => plan.promisesOf(claim, nowMs),
     // Only the DHCP and DNS servers ask.
