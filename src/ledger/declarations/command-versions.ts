@@ -248,3 +248,18 @@ export const NAME_OWNER_VERSION = 21
 
 /** From this version, a grant ends or shrinks with its network, and automatic choice skips the granted space of others. */
 export const GRANT_END_VERSION = 21
+
+/** From this version, a command ends only what it names, and one function decides whether something may end. */
+export const ENDING_VERSION = 21
+
+/** From this version, automatic choice never picks an address that something refers to, or a network that only groups others. */
+export const UNUSED_CHOICE_VERSION = 21
+
+/** From this version, a holder remembers what it requested, and each holder of a shared address has its own expiry. */
+export const HOLDER_REQUEST_VERSION = 21
+
+/** From this version, expiry waits after any period without a quorum, and automatic choice waits after a restore. */
+export const OUTAGE_VERSION = 21
+
+/** From this version, a former gateway is not freed: a named router stays as a host, and automatic choice skips any other. */
+export const FORMER_GATEWAY_VERSION = 21
