@@ -259,7 +259,7 @@ export const UNUSED_CHOICE_VERSION = 21
 export const HOLDER_REQUEST_VERSION = 21
 
 /** From this version, expiry waits after any period without a quorum, and automatic choice waits after a restore. */
-export const OUTAGE_VERSION = 21
+export const RECOVERY_VERSION = 21
 
 /** From this version, a former gateway is not freed: a named router stays as a host, and automatic choice skips any other. */
 export const FORMER_GATEWAY_VERSION = 21
