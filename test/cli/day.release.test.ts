@@ -132,7 +132,12 @@ t.test('what deletes or reshapes asks on a terminal, and only there', async t =>
     out: /delete {2}10.1.3.0\/24.*nothing was changed/s,
   })
   await cli('vrf add spare')
-  for (const line of [merge, 'range delete printers', 'number delete campus', 'vrf delete spare']) {
+  for (const line of [
+    merge,
+    'range delete printers',
+    'number delete campus --with-contents',
+    'vrf delete spare',
+  ]) {
     t.match(await cli(`${line} --dry-run`), /^This would.*Nothing was changed/s, line)
     t.match(await run(line), { code: 0, err: /^$/ }, line)
   }

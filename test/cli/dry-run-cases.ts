@@ -49,7 +49,7 @@ export const COMMANDS: { readonly [command: string]: readonly string[] } = {
   'network move': ['net-3 lab'],
   'network resize': ['net-3 10.2.0.0/25'],
   'network split': ['net-3 25'],
-  'number delete': ['campus'],
+  'number delete': ['campus --with-contents'],
   'pool delete': ['links'],
   'range delete': ['printers'],
   'range edit': ['printers --last 10.1.0.30'],

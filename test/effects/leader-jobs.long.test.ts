@@ -125,7 +125,12 @@ class Leader {
       const none = { value: null, description: null, owner: null }
       this.gateway.apply({ type: 'number.allocate', pool, ...none })
     }
-    this.gateway.apply({ type: 'number-pool.delete', name: pool, ifRevision: null })
+    this.gateway.apply({
+      type: 'number-pool.delete',
+      name: pool,
+      ifRevision: null,
+      withContents: true,
+    })
   }
 
   get proposed(): readonly Command[] {

@@ -122,7 +122,7 @@ t.test('a deleted pool is swept but for its bad row, and other pools end', async
   plantBug(t, (action, after) =>
     action === 'number.released' && after?.id === 920 ? planted : null,
   )
-  await run({ type: 'number-pool.delete', name: 'numbers', ifRevision: null })
+  await run({ type: 'number-pool.delete', name: 'numbers', ifRevision: null, withContents: true })
   await run({ type: 'pool.delete', name: 'blocks', ifRevision: null })
   await clock.run(10_000)
   const pending = reads.pendingRows()

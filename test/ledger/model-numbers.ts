@@ -87,6 +87,9 @@ export class ModelNumbers {
   delete(command: Of<'number-pool.delete'>): Result {
     const pool = this.find(command.name)
     this.checkRevision(command.ifRevision, pool.revision)
+    const numbers = this.figures(pool).allocated
+    if (numbers > 0 && !command.withContents && (pool.kind === 'vlan' || pool.kind === 'asn'))
+      refuse({ code: 'pool-has-numbers', pool: pool.name, numbers })
     for (const claim of this.claims) {
       if (isLive(claim) && claim.poolId === pool.id) this.end(claim)
     }

@@ -102,7 +102,7 @@ export const numberCommands: fc.Arbitrary<Command> = fc.oneof(
   {
     weight: 2,
     arbitrary: fc
-      .record({ name: numberNames, ifRevision: ifRevisions })
+      .record({ name: numberNames, ifRevision: ifRevisions, withContents: fc.boolean() })
       .map((facts): Command => ({ type: 'number-pool.delete', ...facts })),
   },
   { weight: 14, arbitrary: numberAllocations },

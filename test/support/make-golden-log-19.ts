@@ -34,6 +34,7 @@ import { nameOwners } from './golden-chapters/name-owners.js'
 import { nameSources } from './golden-chapters/name-sources.js'
 import { nonVoters } from './golden-chapters/non-voters.js'
 import { optionTexts } from './golden-chapters/option-texts.js'
+import { poolContents } from './golden-chapters/pool-contents.js'
 import { promises } from './golden-chapters/promises.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
 import { records } from './golden-chapters/records.js'
@@ -135,6 +136,7 @@ function record(): readonly ApplyEntry[] {
   sources(script)
   nameOwners(script)
   grantEnds(script)
+  poolContents(script)
   return script.entries
 }
 

@@ -164,6 +164,7 @@ export const refusalSamples: {
     pool: 'links',
   },
   'pool-in-use': { code: 'pool-in-use', pool: 'links', allocations: 2 },
+  'pool-has-numbers': { code: 'pool-has-numbers', pool: 'campus', numbers: 12 },
   'pool-exhausted': {
     code: 'pool-exhausted',
     kind: 'ip',

@@ -2453,6 +2453,9 @@ export type Paths = {
       params: {
         name: string | number
       }
+      query?: {
+        readonly with_contents?: boolean | undefined
+      }
       answer: undefined
     }
   }

@@ -1,8 +1,14 @@
 // Builds state machine commands from requests for number pools (VLAN ids, AS numbers, route targets, distinguishers).
 
-import type { Command, NumberKind, RouteFormat } from '../../ledger/index.js'
+import {
+  type Command,
+  ENDING_VERSION,
+  type NumberKind,
+  type RouteFormat,
+} from '../../ledger/index.js'
 import { becauseIt, parseAsdot } from '../../lib/index.js'
 import { invalidValueError } from '../answer/api-error.js'
+import type { Call } from '../call.js'
 import { holderOf } from './holder-fields.js'
 
 type NewNumberPool = {
@@ -72,4 +78,10 @@ export function allocateNumberCommand<Pool>(pool: Pool, body: NewNumber) {
     ...(body.name ? { name: body.name } : {}),
     ...holderOf(body),
   } satisfies Omit<Command<'number.allocate'>, 'pool'> & { pool: Pool }
+}
+
+/** A cluster with an older command version does not know the field, and deletes a pool's numbers without it. */
+export function withContentsField({ view }: Call, isWanted: boolean): { withContents?: true } {
+  const version = view.reads.cluster()?.commandVersion ?? 1
+  return isWanted && version >= ENDING_VERSION ? { withContents: true } : {}
 }

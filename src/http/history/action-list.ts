@@ -45,6 +45,7 @@ export function headlineOf(changes: readonly ActionChange[]): Headline {
   const main =
     newest('site.renamed') ??
     newest('network.deleted') ??
+    newest('number-pool.deleted') ??
     changes.findLast(({ action, after }) => action === 'allocation.created' && after?.moved_from) ??
     changes.findLast(({ action }) => action === 'network.created') ??
     (changes.at(-1) as ActionChange)

@@ -37,6 +37,13 @@ export const poolRefusals = {
     chinese: '资源池正在使用',
     fields: ({ allocations }) => ({ allocations }),
   },
+  'pool-has-numbers': {
+    status: 409,
+    english: ({ pool, numbers }) =>
+      `Pool '${pool}' has ${countWithNoun(numbers, 'allocated number')}. Release them first, or delete the pool with its contents (with_contents=true).`,
+    chinese: '资源池中仍有已分配的编号',
+    fields: ({ numbers }) => ({ numbers }),
+  },
   'pool-exhausted': {
     status: 409,
     english: ({ kind, pool, wanted, free }) =>

@@ -170,6 +170,7 @@ export type Refusal =
       readonly pool: string
     }
   /** The pool has allocations other than blocks, which deleting it would not release. */
+  | { readonly code: 'pool-has-numbers'; readonly pool: string; readonly numbers: number }
   | { readonly code: 'pool-in-use'; readonly pool: string; readonly allocations: number }
   /** No free block of that size, or no free number. `free` = what is left, as decimal text. */
   | {

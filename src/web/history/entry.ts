@@ -57,6 +57,7 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
       group.entries.find(isReshaping) ??
       // Nested networks are deleted first, so the last one is an outermost one.
       group.entries.findLast(deletesNetwork) ??
+      group.entries.findLast(deletesNumberPool) ??
       restoredNetworkOf(group) ??
       group.entries.find(changesScope) ??
       group.entries.find(
@@ -126,6 +127,9 @@ export const renamesSite = ({ entity_type: type, new_values: after }: Entry): bo
 
 export const deletesNetwork = ({ entity_type: type, action }: Entry): boolean =>
   type === 'subnet' && action === 'DELETE'
+
+export const deletesNumberPool = ({ entity_type: type, action }: Entry): boolean =>
+  type === 'number_pool' && action === 'DELETE'
 
 const restoresClaim = ({ action, old_values: before }: Entry): boolean =>
   action === 'ALLOCATE' && Boolean(before?.released_at)

@@ -8,6 +8,7 @@ import type { Method, Path, Request, Write } from '../api/request'
 import type { Api } from '../api/types'
 import {
   deletesNetwork,
+  deletesNumberPool,
   type Entry,
   type EntryGroup,
   hasNetworkEntry,
@@ -83,7 +84,7 @@ function inverseOf(entry: Entry): Send | null {
 
 /** Whether the node reverts all entries of the group in one command, including those that it could not revert alone. */
 export const isUndoneAsWhole = (first: Entry): boolean =>
-  isReshaping(first) || renamesSite(first) || deletesNetwork(first)
+  isReshaping(first) || renamesSite(first) || deletesNetwork(first) || deletesNumberPool(first)
 
 export function canUndoGroup(group: EntryGroup): boolean {
   // A merge deletes networks, which do not come back.

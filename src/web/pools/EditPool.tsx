@@ -10,9 +10,9 @@ import {
   type IpPool,
   type NumberPool,
   type PoolFields,
-  poolDeletionOf,
   type Strategy,
   strategiesFor,
+  wholeDeletionOf,
 } from './pools'
 
 type Props = {
@@ -77,9 +77,9 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
             range: 'cidr' in pool ? pool.cidr : pool.format_display,
           }) + ('kind' in pool && pool.kind === 'vlan' ? ` ${t('goesWithVlanPool')}` : '')
         }
-        preview={() => poolDeletionOf(family, name)}
+        preview={() => wholeDeletionOf(family, name)}
         send={async () => {
-          await deletePool(family, name)
+          await deletePool(family, pool)
           navigate('pools')
         }}
       />

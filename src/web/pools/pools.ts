@@ -1,7 +1,8 @@
 // IP pools allocate blocks. Number pools allocate VLAN ids, AS numbers, route targets and route distinguishers.
 // The function passed to `showNotice` is the action of the notice's Undo button.
 
-import { call } from '../api/call'
+import { undoRevision } from '../addresses/move'
+import { call, callForRevision } from '../api/call'
 import { queryClient } from '../api/client'
 import { isAddressChange, isDnsChange, refreshWhen } from '../api/refresh-rules'
 import type { Entered, Request } from '../api/request'
@@ -204,7 +205,7 @@ export async function createPool(family: 'ip' | 'number', body: NewPool): Promis
   await refresh()
 }
 
-export const poolDeletionOf = (
+const poolDeletionOf = (
   family: 'ip' | 'number',
   name: string,
 ): Request<'DELETE', '/api/v1/ip-pools/{name}' | '/api/v1/number-pools/{name}'> => ({
@@ -213,9 +214,24 @@ export const poolDeletionOf = (
   params: { name },
 })
 
-/** Releases all the pool's allocations and cannot be undone. */
-export async function deletePool(family: 'ip' | 'number', name: string): Promise<void> {
-  await call(poolDeletionOf(family, name))
-  showNotice(t('itemDeleted', { name }))
+/** The deletion of a pool with all its allocations. */
+export const wholeDeletionOf = (family: 'ip' | 'number', name: string) =>
+  family === 'ip'
+    ? poolDeletionOf(family, name)
+    : ({
+        method: 'DELETE',
+        path: '/api/v1/number-pools/{name}',
+        params: { name },
+        query: { with_contents: true },
+      } as const)
+
+export async function deletePool(
+  family: 'ip' | 'number',
+  pool: IpPool | NumberPool,
+): Promise<void> {
+  const { name } = pool
+  const revision = await callForRevision(wholeDeletionOf(family, name))
+  const canUndo = 'kind' in pool && (pool.kind === 'vlan' || pool.kind === 'asn')
+  showNotice(t('itemDeleted', { name }), canUndo ? () => undoRevision(revision) : undefined)
   await refresh()
 }

@@ -99,7 +99,14 @@ t.test('pools of all kinds are listed, or filtered by kind', async t => {
   t.equal((await harness.call('POST', `${POOLS}/as/allocate`)).json.value, '4200000000')
   const changed = await harness.call('PATCH', `${POOLS}/as`, { description: 'private' })
   t.match(changed, { status: 200, json: { description: 'private' } })
-  t.equal((await harness.call('DELETE', `${POOLS}/as`)).status, 204)
+  const refused = await harness.call('DELETE', `${POOLS}/as`)
+  t.match(refused, { status: 409, json: { reason: 'pool-has-numbers' } })
+  const deleted = await harness.call('DELETE', `${POOLS}/as?with_contents=true`)
+  t.equal(deleted.status, 204)
+  const undo = `/api/v1/changes/${deleted.headers.get('ipam-revision')}/undo`
+  t.equal((await harness.call('POST', undo, {})).status, 200)
+  t.match(await harness.call('GET', `${POOLS}/as`), { json: { description: 'private' } })
+  t.equal((await harness.call('DELETE', `${POOLS}/as?with_contents=true`)).status, 204)
   t.match(await harness.call('GET', `${POOLS}/as`), { status: 404, json: { code: 404 } })
 })
 

@@ -1,5 +1,10 @@
 // Generators of the commands for number pools. Pools overlap, and share their few numbers.
-import { formatNumber, numberKinds, VLAN_DOMAIN_VERSION } from '../../../src/ledger/index.js'
+import {
+  ENDING_VERSION,
+  formatNumber,
+  numberKinds,
+  VLAN_DOMAIN_VERSION,
+} from '../../../src/ledger/index.js'
 import { details } from './attributes.js'
 import { type Draw, FIRST_PAGE, type Generators } from './draw.js'
 import { heldNumber, holder } from './holder-generators.js'
@@ -30,6 +35,7 @@ export const numberGenerators = {
     name: numberOf(draw).pool,
     ifRevision: draw.ifRevision(),
     ...unlessUsed(draw),
+    ...withContents(draw),
   }),
   'number.allocate': draw => ({
     ...numberOf(draw),
@@ -62,6 +68,11 @@ export const numberGenerators = {
 function domain(draw: Draw) {
   const isKnown = (draw.reads.cluster()?.commandVersion ?? 1) >= VLAN_DOMAIN_VERSION
   return isKnown && draw.chance(0.4) ? { administrator: draw.oneOf(null, 'south') } : {}
+}
+
+function withContents(draw: Draw) {
+  const isKnown = (draw.reads.cluster()?.commandVersion ?? 1) >= ENDING_VERSION
+  return isKnown && draw.chance(0.7) ? { withContents: true } : {}
 }
 
 function unlessUsed(draw: Draw) {

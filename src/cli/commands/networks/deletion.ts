@@ -34,6 +34,7 @@ export const FORCE_HELP =
 const ADVICE: ReadonlyMap<string, string> = new Map([
   ['site-in-use', CONTENTS_ADVICE],
   ['network-in-use', CONTENTS_ADVICE],
+  ['pool-has-numbers', CONTENTS_ADVICE],
   ['dhcp-is-on', CONTENTS_ADVICE],
   ['deletion-too-large', PARTS_ADVICE],
   ['too-many-bytes', PARTS_ADVICE],

@@ -84,6 +84,7 @@ const numberFamily: NumberFamily = {
   command: 'number',
   path: '/api/v1/number-pools',
   pools: 'VLAN ids or AS numbers',
+  guardsContents: true,
   poolColumns: [
     ...shared.poolColumns,
     {

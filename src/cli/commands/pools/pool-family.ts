@@ -3,11 +3,13 @@
 
 import { type Argument, Command } from 'commander'
 import type { Client } from '../../../client/index.js'
+import { isRestorablePool } from '../../../lib/index.js'
 import { type ConfirmOptions, canAsk, checkOf, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { type NameKind, named } from '../../named-argument.js'
 import { type Column, formatFields, show, showList } from '../../output/output.js'
 import { type HolderOptions, take, withHolderOption } from '../addresses/holder.js'
+import { explainDeletionRefusal } from '../networks/deletion.js'
 
 /** Builds a request body from a commander action's parameters: the positional arguments, then the options. */
 export type BodyBuilder = (args: readonly unknown[]) => object
@@ -29,6 +31,8 @@ export type PoolFamily<Pool, Item> = {
   creation(command: Command): BodyBuilder
   allocation(command: Command): BodyBuilder
   release(command: Command): BodyBuilder
+  /** Whether the family has pools that are deleted with their items only on request. */
+  readonly guardsContents?: true
   /** Asks about a new pool on a terminal. @returns the body to send */
   askAbout?(body: object, client: Client, io: ProcessIo): Promise<object>
 }
@@ -77,7 +81,8 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
     )
   })
 
-  addDelete(addSubcommand('delete', `delete a pool and release all of its ${items}`), family, io)
+  const deletion = family.guardsContents ? '' : ` and release all of its ${items}`
+  addDelete(addSubcommand('delete', `delete a pool${deletion}`), family, io)
   addAllocate(addSubcommand('allocate', `allocate one of a pool's free ${items}`), family, io)
   addRelease(addSubcommand('release', `release one of a pool's allocated ${items}`), family, io)
   return group
@@ -114,13 +119,16 @@ function addList<Pool extends object, Item extends object>(
   })
 }
 
-function addDelete<Pool, Item>(
+function addDelete<Pool extends object, Item>(
   command: Command,
   family: PoolFamily<Pool, Item>,
   io: ProcessIo,
 ): void {
   withConfirmOptions(command).addArgument(nameArgument(family.command))
-  command.action(async (name: string, options: ConfirmOptions) => {
+  if (family.guardsContents)
+    command.option('--with-contents', 'also release its VLAN ids or AS numbers')
+  type Options = ConfirmOptions & { readonly withContents?: true }
+  command.action(async (name: string, options: Options) => {
     const { client, output } = contextOf(command, io)
     const path = pathOf(family, name)
     const preview = async () => {
@@ -132,15 +140,22 @@ function addDelete<Pool, Item>(
       const released = ('allocations' in answer ? answer.allocations : answer).map(family.valueOf)
       const more = released.length - NAMED_ITEMS_MAX
       const named = `${released.slice(0, NAMED_ITEMS_MAX).join(', ')}${more > 0 ? ` and ${more} more` : ''}`
+      const isFinal = !isRestorablePool(pool, released.length)
       const lines = [
-        `This would delete the pool ${name} (${family.rangeOf(pool)}). It cannot be undone.`,
+        `This would delete the pool ${name} (${family.rangeOf(pool)}).${isFinal ? ' It cannot be undone.' : ''}`,
         released.length === 0 ? `It has no ${family.items} handed out.` : `It releases ${named}.`,
       ]
       return { answer: { deleted: name, released }, lines }
     }
-    const request = { method: 'DELETE', path } as const
-    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
-    await client.callWithHeaders(request)
+    const request = {
+      method: 'DELETE',
+      path,
+      query: { with_contents: options.withContents },
+    } as const
+    const explain = (error: unknown): never => explainDeletionRefusal(error, output)
+    const check = checkOf(client, request)
+    if (!(await mayGoOn({ io, output }, options, preview, check).catch(explain))) return
+    await client.callWithHeaders(request).catch(explain)
     await show(output, { deleted: name }, () => `Pool ${name} deleted.`)
   })
 }

@@ -110,11 +110,14 @@ export type ObjectKind<Item extends StoredObject, Fields extends FieldTable> = {
    * @throws WrongFields
    */
   readonly update: (item: Item, input: InputOf<Fields>, context: Context) => readonly Command[]
+  /** Whether a deletion takes the parameter `with_contents`, which NetBox does not have. */
+  readonly hasContents?: true
   /** @throws ApiError 404 */
   readonly remove: (
     id: number,
     ifRevision: number | null,
     context: Context,
+    withContents: boolean,
   ) => Command | readonly Command[]
   /** Extracts the object from the result of a command or step; null if that only prepared for it. */
   readonly fromResult: (result: Result) => Item | null

@@ -37,6 +37,10 @@ type Schemas = {
   readonly filters: TProperties
 }
 
+const contentsSchema = Type.Object({
+  with_contents: Type.Optional(Type.Boolean({ description: 'Also delete everything in it.' })),
+})
+
 export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
   const { path, noun, nouns } = kind
   const schemas = schemasOf(kind)
@@ -70,6 +74,10 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
   // `conditional` routes accept If-Match.
   const singleUpdate = { body: schemas.updateBody, answers: answers.one, conditional: true }
   const bulkUpdate = { body: Type.Array(schemas.updateBody), answers: answers.many }
+  const deletion = {
+    permission: removePermission,
+    ...(kind.hasContents && { query: contentsSchema }),
+  }
   return [
     {
       ...operation('GET', 'list', `List ${nouns}`),
@@ -122,7 +130,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
     {
       ...operation('DELETE', 'destroy', `Delete a ${noun}`),
       paths: [itemPath],
-      permission: removePermission,
+      ...deletion,
       conditional: true,
       answers: answers.deleted,
       handle: writeHandler(kind, remove, true),
@@ -130,7 +138,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
     {
       ...operation('DELETE', 'bulk_destroy', `Delete several ${nouns}`),
       paths: [listPath],
-      permission: removePermission,
+      ...deletion,
       body: Type.Array(Type.Object({ id: Type.Integer() })),
       answers: answers.deleted,
       handle: writeHandler(kind, remove, false),

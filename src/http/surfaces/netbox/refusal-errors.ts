@@ -21,6 +21,7 @@ const inUseCodes: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
   'vrf-in-use',
   'network-in-use',
   'pool-in-use',
+  'pool-has-numbers',
   'block-in-use',
   'tag-in-use',
 ])

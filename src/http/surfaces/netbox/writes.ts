@@ -138,13 +138,15 @@ export async function remove(request: WriteRequest): Promise<Answer> {
   const sent = id === null ? readRequestBodies(body) : { bodies: [{ id }], isList: false }
   const ids = forEachBody(sent, bulkItemId)
   const ifMatch = id === null ? null : ifMatchRevision(call)
+  const withContents = searchParamsOf(request.query).get('with_contents')?.toLowerCase() === 'true'
   const { headers } = await submitPlanned(request, (context, isRetry) =>
     ids.map(itemId => {
       // No check that it exists: the first request may have deleted it.
-      if (isRetry) return [kind.remove(itemId, ifMatch, context)].flat()
+      if (isRetry) return [kind.remove(itemId, ifMatch, context, withContents)].flat()
       const item = requireObject(kind, itemId, context)
       if (ifMatch !== null) checkIfMatch(call, item)
-      return [kind.remove(itemId, ifMatch === null ? null : item.revision, context)].flat()
+      const ifRevision = ifMatch === null ? null : item.revision
+      return [kind.remove(itemId, ifRevision, context, withContents)].flat()
     }),
   )
   return { status: 204, body: null, headers }

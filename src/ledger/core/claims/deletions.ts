@@ -5,11 +5,6 @@ import type { CommandContext } from '../command-context.js'
 import type { Allocation, PendingPoolDeletion } from '../entities.js'
 import { replaceAllocation } from './allocation-changes.js'
 
-/**
- * The most claims that the delete command itself releases. Leaves room for its own rows within the command's row limit.
- */
-export const CLAIMS_RELEASED_PER_DELETE_MAX = 900
-
 /** Leaves the deleted pool's remaining claims to `sweep`. */
 export function deferToSweep(context: CommandContext, deletion: PendingPoolDeletion): void {
   context.rows.saveDeletion(deletion)

@@ -23,7 +23,7 @@ export const deletionCommands = {
     ifContents,
     force,
   }),
-  /** Restores the networks that the log entry `revision` deleted, and everything that was deleted with them. */
+  /** Restores the networks or number pools that the log entry `revision` deleted, and everything that was deleted with them. */
   'deletion.undo': command(317, DELETION_VERSION, 'update', { revision: number }),
 }
 

@@ -1,9 +1,8 @@
 // Reads what one log entry deleted, from the history and from the rows of the ended objects.
 
-import { isFailure, valueAt } from '../../../lib/index.js'
+import { CLAIMS_RELEASED_PER_DELETE_MAX, isFailure, valueAt } from '../../../lib/index.js'
 import { placeOfNetwork } from '../../core/access/places.js'
 import { sees } from '../../core/access/touch.js'
-import { CLAIMS_RELEASED_PER_DELETE_MAX } from '../../core/claims/deletions.js'
 import { DELETED_WITH_NETWORK } from '../../core/claims/network-reservations.js'
 import { type Range, rangeText } from '../../core/claims/range.js'
 import type { Reservation } from '../../core/claims/reservation.js'
@@ -12,6 +11,7 @@ import { invalid, type Refused, refuse } from '../../core/decision.js'
 import type { Allocation, Network, NumberPool } from '../../core/entities.js'
 import type { Change } from '../../core/history/change.js'
 import { READS_MAX, readsSpent, spendReads } from '../../core/read-budget.js'
+import { COMMAND_VERSION, ENDING_VERSION } from '../../declarations/command-versions.js'
 import type { Image } from '../../declarations/image.js'
 import { isoTimeOrNull } from '../../declarations/iso-time.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
@@ -19,7 +19,7 @@ import { networkRange } from '../../space/address/range.js'
 import type { Vlan } from '../networks/vlan-links.js'
 import { isGrantCut } from '../teams/grant-returns.js'
 import type { Contents } from './contents.js'
-import { networkFromImage, rangeFromImage, vlanPoolFromImage } from './from-images.js'
+import { networkFromImage, numberPoolFromImage, rangeFromImage } from './from-images.js'
 import { inTreeOrder } from './selection.js'
 
 /** Allocations, reservations and VLANs are given as their rows are now, that is, ended. */
@@ -28,6 +28,7 @@ export type Deleted = Pick<Change, 'revision' | 'timeMs'> & {
   readonly userId: number | undefined
   /** In tree order. */
   readonly networks: readonly Contents[]
+  /** These two also contain AS numbers and their pools. */
   readonly vlans: readonly Vlan[]
   readonly vlanPools: readonly NumberPool[]
   /** The allocations that had no details before they got a release reason. */
@@ -36,8 +37,12 @@ export type Deleted = Pick<Change, 'revision' | 'timeMs'> & {
 
 type Removal = Change & { readonly before: Image }
 
-/** Whether these are all the changes of a log entry that did nothing but delete networks, their contents and VLANs. */
-export function isRestorableDeletion(changes: readonly Change[]): boolean {
+/** Whether these are all the changes of a log entry that did nothing but delete networks or pools, and their contents. */
+export function isRestorableDeletion(
+  changes: readonly Change[],
+  version = COMMAND_VERSION,
+): boolean {
+  if (version >= ENDING_VERSION && isNumberPoolDeletion(changes)) return true
   const deletions = changes.filter(({ action }) => action === 'network.deleted')
   const ids = new Set(deletions.map(({ entityId }) => entityId))
   // Deleting a pool leaves the blocks beyond this limit to later log entries.
@@ -52,11 +57,22 @@ export function isRestorableDeletion(changes: readonly Change[]): boolean {
   )
 }
 
+/** Whether the entry deleted only pools of VLAN ids or AS numbers, and left none of their numbers to later entries. */
+function isNumberPoolDeletion(changes: readonly Change[]): boolean {
+  const isComplete = changes[0]?.n === 0 && changes.length <= CLAIMS_RELEASED_PER_DELETE_MAX
+  if (!isComplete || changes.at(-1)?.action !== 'number-pool.deleted') return false
+  return changes.every(({ action, before }) =>
+    action === 'number-pool.deleted'
+      ? before?.kind === 'vlan' || before?.kind === 'asn'
+      : action === 'number.released',
+  )
+}
+
 export function readDeleted(context: CommandContext, revision: number): Deleted | Refused {
   const isPast = Number.isInteger(revision) && revision > 0 && revision < context.revision
   const changes = (isPast ? context.rows.changesOf(revision) : []) as readonly Removal[]
   const unknown = invalid('revision', revision, 'is not a deletion of networks that can be undone')
-  if (!isRestorableDeletion(changes)) return unknown
+  if (!isRestorableDeletion(changes, context.version)) return unknown
   const withAction = (wanted: Change['action']): Removal[] =>
     changes.filter(({ action }) => action === wanted)
   const byNetwork = new Map<unknown, Removal[]>()
@@ -66,9 +82,11 @@ export function readDeleted(context: CommandContext, revision: number): Deleted 
   }
   const found = [...byNetwork.values()].map(own => ({ own, network: networkOf(context, own) }))
   const numbers = withAction('number.released')
+  const pools = withAction('number-pool.deleted')
   const isSeen =
     found.every(({ network }) => sees(context, placeOfNetwork(network))) &&
-    numbers.every(({ before }) => sees(context, { poolId: Number(before.pool_id) }))
+    numbers.every(({ before }) => sees(context, { poolId: Number(before.pool_id) })) &&
+    (found.length > 0 || pools.every(({ entityId }) => sees(context, { poolId: entityId })))
   if (!isSeen) return unknown
   const networks: Contents[] = []
   for (const { network, own } of found.sort(inTreeOrder)) {
@@ -76,9 +94,7 @@ export function readDeleted(context: CommandContext, revision: number): Deleted 
     if (isFailure(contents)) return contents
     networks.push(contents)
   }
-  const vlanPools = withAction('number-pool.deleted').map(({ before }) =>
-    vlanPoolFromImage(before, context.revision),
-  )
+  const vlanPools = pools.map(({ before }) => numberPoolFromImage(before, context.revision))
   const vlans = readVlans(context, numbers, vlanPools)
   if (isFailure(vlans)) return vlans
   const plain = withAction('allocation.released').filter(({ before }) => !('mac_address' in before))

@@ -64,7 +64,8 @@ export function rangeFromImage(image: Image, revision: number): Range {
   }
 }
 
-export function vlanPoolFromImage(image: Image, revision: number): NumberPool {
+/** For a pool of VLAN ids or AS numbers, which have no format. */
+export function numberPoolFromImage(image: Image, revision: number): NumberPool {
   const details = {
     title: image.title as string | null,
     tags: image.tags as readonly string[],
@@ -73,7 +74,7 @@ export function vlanPoolFromImage(image: Image, revision: number): NumberPool {
   return {
     ...commonFields(image, revision),
     name: String(image.name),
-    kind: 'vlan',
+    kind: image.kind as NumberPool['kind'],
     format: null,
     administrator: image.admin_value as string | null,
     rangeStart: Number(image.range_start),

@@ -1,4 +1,4 @@
-// Undoes the deletion of networks, all or nothing. Every object gets its id, details and timestamps back.
+// Undoes the deletion of networks or number pools, all or nothing. Every object gets its id, details and timestamps back.
 
 import { isFailure } from '../../../lib/index.js'
 import type { GrantCheckContext, Touch } from '../../core/access/touch.js'

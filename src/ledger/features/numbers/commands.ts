@@ -3,6 +3,7 @@
 import { createDetailsField, detailChanges } from '../../core/catalogue/details.js'
 import { command, since } from '../../declarations/command.js'
 import {
+  ENDING_VERSION,
   HOLDER_VERSION,
   MODEL_VERSION,
   VLAN_DOMAIN_VERSION,
@@ -37,7 +38,12 @@ export const numberCommands = {
     }),
   }).asStep(9),
   /** Releases its numbers too. */
-  'number-pool.delete': command(29, 3, 'update', { ...target, unlessUsed }).asStep(9),
+  'number-pool.delete': command(29, 3, 'update', {
+    ...target,
+    unlessUsed,
+    /** Without it, a pool of VLAN ids or AS numbers must be empty. */
+    withContents: since(ENDING_VERSION, optional(flag)),
+  }).asStep(9),
   'number.allocate': command(30, 3, 'allocate', {
     pool: text,
     /** In the pool's format (`65000:1000`, `100`); null picks the lowest free number. */

@@ -1,15 +1,15 @@
 // Creates, updates and deletes pools of route targets, route distinguishers, VLAN ids and AS numbers.
 
-import { because, isFailure } from '../../../lib/index.js'
+import { because, CLAIMS_RELEASED_PER_DELETE_MAX, isFailure } from '../../../lib/index.js'
 import { changeDetails } from '../../core/catalogue/detail-checks.js'
 import { checkName, checkRevision } from '../../core/checks.js'
-import { CLAIMS_RELEASED_PER_DELETE_MAX, deferToSweep } from '../../core/claims/deletions.js'
+import { deferToSweep } from '../../core/claims/deletions.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { NumberPool, type PendingPoolDeletion } from '../../core/entities.js'
 import { changesNothing } from '../../core/no-change.js'
-import { WHOLE_LISTS_VERSION } from '../../declarations/command-versions.js'
+import { ENDING_VERSION, WHOLE_LISTS_VERSION } from '../../declarations/command-versions.js'
 import { imageOf } from '../../declarations/record.js'
 import { explainInvalidAdministrator, numberLimits } from '../../space/numbers/number-format.js'
 import { checkVlansUnused, VLAN_ID_MAX } from '../networks/vlan-links.js'
@@ -96,7 +96,7 @@ export function deleteNumberPool(
   if (refused !== null) return refused
   const { numbers, rows, timeMs, revision } = context
   const vlans = command.unlessUsed ? rows.numberClaims(pool.id, VLAN_ID_MAX) : []
-  const inUse = checkVlansUnused(context, pool, vlans)
+  const inUse = checkVlansUnused(context, pool, vlans) ?? checkEmpty(context, pool, command)
   if (inUse !== null) return inUse
   const deletion: PendingPoolDeletion = { kind: 'number-pool', pool, timeMs, revision }
   // The pools of one transaction share the allowance, so that a list of full pools stays within the limit on rows.
@@ -109,6 +109,19 @@ export function deleteNumberPool(
   numbers.removePool(pool.id)
   context.record('number-pool.deleted', 'number-pool', pool.id, imageOf(NumberPool, pool), null)
   return done()
+}
+
+/** The pool API specifies that a pool of route targets or distinguishers is always deleted with its numbers. */
+function checkEmpty(
+  { numbers, version }: CommandContext,
+  pool: NumberPool,
+  { withContents }: Command<'number-pool.delete'>,
+): Refused | null {
+  const isRoutePool = pool.kind === 'rt' || pool.kind === 'rd'
+  if (version < ENDING_VERSION || withContents || isRoutePool) return null
+  const { allocated } = numbers.figures(pool, version)
+  if (allocated === 0) return null
+  return refuse({ code: 'pool-has-numbers', pool: pool.name, numbers: allocated })
 }
 
 export function findNumberPool(context: CommandContext, name: string): NumberPool | Refused {

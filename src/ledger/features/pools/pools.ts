@@ -1,14 +1,10 @@
 // Creates, updates and deletes address pools. A pool is a set of extra attributes (a "facet") on a network, which makes
 // it hand out blocks (aligned CIDRs). A "claim" is an allocation.
 
-import { assert, because, isFailure } from '../../../lib/index.js'
+import { assert, because, CLAIMS_RELEASED_PER_DELETE_MAX, isFailure } from '../../../lib/index.js'
 import { checkName, checkRevision } from '../../core/checks.js'
 import { endHold, replaceAllocation } from '../../core/claims/allocation-changes.js'
-import {
-  CLAIMS_RELEASED_PER_DELETE_MAX,
-  deferToSweep,
-  endDeletedBlock,
-} from '../../core/claims/deletions.js'
+import { deferToSweep, endDeletedBlock } from '../../core/claims/deletions.js'
 import { rangeInTheWay } from '../../core/claims/range-places.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'

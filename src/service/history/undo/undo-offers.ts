@@ -7,14 +7,14 @@ import { mayBeUndone } from './steps.js'
 
 /**
  * A deletion cannot be judged by its own change. For example, a merge also deletes networks, but cannot be undone. So
- * this reads each revision that deleted a network, once.
+ * this reads each revision that deleted a network or a number pool, once.
  * @returns a test for any of `changes`
  */
 export async function readUndoOffers(
   access: Access,
   changes: readonly Change[],
 ): Promise<(change: Change) => boolean> {
-  const deletions = changes.filter(({ action }) => action === 'network.deleted')
+  const deletions = changes.filter(isDeletion)
   const restorable = new Set<number>()
   const { store } = access.service.internal
   const revisions = new Set(deletions.map(one => one.revision))
@@ -31,7 +31,11 @@ export async function readUndoOffers(
   }
   await visitInSlices(access, examineRevisions(), () => {})
   return change =>
-    change.action === 'network.deleted'
+    isDeletion(change)
       ? restorable.has(change.revision)
       : change.action === 'site.renamed' || mayBeUndone(change)
+}
+
+function isDeletion({ action }: Change): boolean {
+  return action === 'network.deleted' || action === 'number-pool.deleted'
 }

@@ -1,5 +1,5 @@
 // Undoes everything that one request did, all or nothing, by one transaction planned from its history.
-// The ledger restores deleted networks by itself.
+// The ledger restores deleted networks and number pools by itself.
 
 import {
   type Change,

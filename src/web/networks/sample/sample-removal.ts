@@ -97,7 +97,10 @@ async function addVlanPool(
       if (!sampleIds.has(id))
         obstacles.push(obstacle(`networks/${id}`, cidr, `(VLAN ${vlan.value})`))
   }
-  deletions.push(() => call({ method: 'DELETE', path: '/api/v1/number-pools/{name}', params }))
+  const query = { with_contents: true }
+  deletions.push(() =>
+    call({ method: 'DELETE', path: '/api/v1/number-pools/{name}', params, query }),
+  )
 }
 
 async function addLinkPool({ obstacles, deletions }: Removal): Promise<void> {

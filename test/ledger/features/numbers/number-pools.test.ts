@@ -226,3 +226,20 @@ t.test(
     t.same(figures(), ['9 1 8', '9 1 8'])
   },
 )
+
+for (const kind of ['vlan', 'asn'] as const)
+  t.test(`a pool of kind ${kind} is deleted with its numbers only on request`, async t => {
+    const world = new World()
+    const facts = { kind, format: null, administrator: null, rangeStart: 100, rangeEnd: 199 }
+    world.result(numberPool('campus', facts))
+    const first = world.number(number('campus'))
+    const refusal = { code: 'pool-has-numbers', pool: 'campus', numbers: 1 } as const
+    t.strictSame(world.refusal(remove('campus')), refusal)
+    const deletion = { name: 'campus', ifRevision: null, withContents: true }
+    world.result({ type: 'number-pool.delete', ...deletion })
+    t.equal(world.ledger.numberPool('campus'), null)
+    world.result({ type: 'deletion.undo', revision: world.revision })
+    t.has(world.ledger.numberPool('campus'), { id: first.poolId, ...facts })
+    t.strictSame(world.rows.numberClaim(first.poolId, 100), { ...first, revision: world.revision })
+    t.equal(world.number(number('campus')).value, 101)
+  })

@@ -11,7 +11,7 @@ import {
 } from '../../../../service/index.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
-import { createNumberPoolCommand } from '../../../commands/number-commands.js'
+import { createNumberPoolCommand, withContentsField } from '../../../commands/number-commands.js'
 import { submit } from '../../../commands/submit.js'
 import { answerList, inMemoryList, pageParameters } from '../../../lists/lists.js'
 import { searchableText, searchParameter, searchWords } from '../../../lists/text-search.js'
@@ -186,15 +186,22 @@ const deletePool = defineRoute({
   paths: [`${NUMBER_POOLS_PATH}/:name`],
   id: 'deleteNumberPool',
   tag: NUMBER_POOLS_DOCS_TAG,
-  summary: 'Delete a number pool and all its allocations',
+  summary: 'Delete a number pool',
+  description:
+    'A pool of VLAN ids or AS numbers must be empty, unless `with_contents` is set. A pool of route targets or route distinguishers is always deleted with its allocations.',
+  query: Type.Object({
+    with_contents: Type.Optional(Type.Boolean({ description: 'Also release all its numbers.' })),
+  }),
   permission: 'update',
   previewable: true,
   conditional: true,
   answers: { 204: { description: 'Deleted.' } },
-  handle: async call => {
+  handle: async (call, { query }) => {
     const name = poolNameOf(call, 'number')
     const ifRevision = ifMatchRevision(call)
-    const { headers } = await submit(call, { type: 'number-pool.delete', name, ifRevision }, null)
+    const contents = withContentsField(call, query.with_contents === true)
+    const command = { type: 'number-pool.delete' as const, name, ifRevision, ...contents }
+    const { headers } = await submit(call, command, null)
     return { status: 204, body: null, headers }
   },
 })

@@ -5,6 +5,7 @@ import type { NumberKind, NumberPool, Result } from '../../../../ledger/index.js
 import { qualifiedPoolName, slugOf, storedFieldsOf, tagValue } from '../../../../lib/index.js'
 import { expectResult } from '../../../../service/index.js'
 import { isSlug } from '../../../commands/catalogue-entries.js'
+import { withContentsField } from '../../../commands/number-commands.js'
 import type { Context } from '../context.js'
 import { changedDetails, userDetails } from '../details.js'
 import { notFound, WrongFields } from '../errors.js'
@@ -127,7 +128,8 @@ export function definePoolKind(objects: PoolKindOptions): AnyKind {
       }
       return [{ type: 'number-pool.update', name: pool.name, ifRevision: pool.revision, set }]
     },
-    remove: (id, ifRevision, context) => {
+    hasContents: true,
+    remove: (id, ifRevision, context, withContents) => {
       const pool = poolWithId(id, kind, context)
       if (pool === null) throw notFound(noun)
       // The command names the pool, and another one may have that name by the time it is applied.
@@ -136,6 +138,7 @@ export function definePoolKind(objects: PoolKindOptions): AnyKind {
         name: pool.name,
         ifRevision: ifRevision ?? pool.revision,
         unlessUsed: true,
+        ...withContentsField(context.call, withContents),
       }
     },
     fromResult: (result: Result) => expectResult(result, 'number-pool').pool,
