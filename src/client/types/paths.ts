@@ -735,6 +735,9 @@ export type Paths = {
       params: {
         id: string | number
       }
+      query?: {
+        readonly holder?: string | undefined
+      }
       answer: undefined
     }
   }

@@ -19,6 +19,16 @@ export const holderInput = {
   ),
 }
 
+export const releasedHolderInput = {
+  holder: Type.Optional(
+    Type.String({
+      ...holderName,
+      description:
+        "End only this holder's share. The address stays allocated until its last holder is released.",
+    }),
+  ),
+}
+
 export const holdersField = [
   Type.Optional(Type.Array(Type.String(), { description: 'Who holds it. Omitted if nobody.' })),
   (thing: Parameters<typeof holdersOf>[0]) => {

@@ -90,8 +90,9 @@ export function encodeCommand(command: Command): unknown[] {
       return [code, command.id, command.ifRevision, basicFields, ...(facts === null ? [] : [facts])]
     }
     case 'allocation.release': {
-      const { id, ifRevision, reason, hold, force } = command
+      const { id, ifRevision, reason, hold, force, holder } = command
       const first = force ? RELEASE_FORCED : code
+      if (holder !== undefined) return [first, id, ifRevision, reason ?? null, hold ?? null, holder]
       if (hold !== undefined) return [first, id, ifRevision, reason ?? null, hold]
       return [first, id, ifRevision, ...(reason === undefined ? [] : [reason])]
     }
@@ -273,14 +274,16 @@ function isDescribedCommand(command: Command): command is DescribedCommand {
   return isDescribed(command.type)
 }
 
-/** `hold` comes after the reason and is encoded only when false. */
+/** `hold` comes after the reason. It is false, or null if only the holder follows. */
 function readReleaseAllocation(fields: FieldReader): ReleaseAllocationCommand {
   const command = { type: 'allocation.release' as const, ...readTarget(fields) }
   if (!fields.hasMore()) return command
   const reason = fields.textOrNull()
   if (reason !== null && !fields.hasMore()) return { ...command, reason }
+  const withReason = reason === null ? command : { ...command, reason }
+  if (fields.skipNull()) return { ...withReason, holder: fields.text() }
   if (fields.boolean()) throw new Error('An allocation.release command is damaged: it has a hold.')
-  return { ...command, ...(reason === null ? {} : { reason }), hold: false }
+  return { ...withReason, hold: false, ...(fields.hasMore() && { holder: fields.text() }) }
 }
 
 function encodePlace(place: CreatePlace): [number, number | string | readonly string[]] {

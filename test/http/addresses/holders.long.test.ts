@@ -91,6 +91,18 @@ t.test('a shared address stays until its last holder lets go, and is found by ea
   t.equal((await admin('GET allocations/alloc-1')).json.status, 'released')
 })
 
+t.test('a release that names a holder ends only its share', async t => {
+  const { admin, make } = await startScoped(t)
+  for (const holder of ['a', 'b'])
+    await make('allocations', { network_id: 'net-3', ip: '10.1.2.9', shared: true, holder })
+  t.equal((await admin('DELETE /dry-run/api/v1/allocations/alloc-1?holder=a')).status, 200)
+  for (const status of [204, 404])
+    t.equal((await admin('DELETE allocations/alloc-1?holder=a')).status, status)
+  t.strictSame(await names(admin), ['b'])
+  t.equal((await admin('DELETE allocations/alloc-1?holder=b')).status, 204)
+  t.equal((await admin('GET allocations/alloc-1')).json.status, 'released')
+})
+
 t.test('pages show each holder that stays once, and only those of the scope', async t => {
   const { admin, anna, make } = await startScoped(t)
   for (const holder of ['a', 'b', 'c', 'é/😀'])
@@ -128,7 +140,7 @@ t.test('a clean-up goes on in pages, and spares what is named, newer or hidden',
 t.test('bad input is refused', async t => {
   const { admin, make } = await startScoped(t)
   await make('allocations', { network_id: 'net-3', holder: 'a' })
-  const keep = { prefix: 'a', keep: [], revision: 1 }
+  const keep = { prefix: 'a/', keep: [], revision: 1 }
   for (const [request, body, status] of [
     ['POST allocations', { network_id: 'net-3', holder: 'a', ip: '10.1.2.7' }, 409],
     ['POST allocations', { network_id: 'net-3', holder: '' }, 400],
@@ -139,6 +151,11 @@ t.test('bad input is refused', async t => {
     ['POST holders/release', { name: 'a', ip: 'alloc-1' }, 400],
     ['POST holders/release', { name: 'a', pool: 'none' }, 404],
     ['POST holders/keep', { ...keep, prefix: '' }, 400],
+    [
+      'POST holders/keep',
+      { ...keep, prefix: 'a', revision: (await admin('GET holders')).json.revision },
+      400,
+    ],
     ['POST holders/keep', { ...keep, network_ids: [] }, 400],
     ['POST holders/keep', { ...keep, after: 'x' }, 400],
     ['GET holders?after=x', undefined, 400],

@@ -23,6 +23,10 @@ const commands: readonly Command[] = [
   { type: 'transaction', steps: [...takes, letGo('a', { networkId: 1, ip: '10.0.0.1' })] },
   keep('a', 1, { keep: ['a'], networkIds: [1], after: 'number.1.1.a' }),
   keep('b', 9),
+  take('d', 1, { ip: '10.0.0.9' }),
+  take('e', 1, { ip: '10.0.0.9' }),
+  { type: 'allocation.release', id: 2, ifRevision: null, holder: 'd' },
+  { type: 'allocation.release', id: 2, ifRevision: null, holder: 'e', hold: false, reason: 'r' },
   letGo('a', { pool: 'rts' }),
 ]
 

@@ -43,7 +43,10 @@ export function releaseCommand(io: ProcessIo): Command {
     .option('--vrf <name>', 'VRF to look up the address in')
     .option('--revision <n>', 'only if the allocation is still at this revision', wholeNumber)
     .addOption(
-      new Option('--holder <name>', "release this holder's allocations").conflicts('revision'),
+      new Option(
+        '--holder <name>',
+        "release this holder's allocations, or only its share of the given address",
+      ).conflicts('revision'),
     )
     .option('--pool <name>', 'with --holder: only in this pool')
     .addOption(
@@ -58,11 +61,11 @@ export function releaseCommand(io: ProcessIo): Command {
     const { holder, pool, revision, dryRun } = options
     const [name] = names
     checkCombination(names, options)
-    if (holder !== undefined) return letGo({ client, output }, { ...options, holder, ip: name })
+    const asking = { client, output, io }
+    if (holder !== undefined) return letGo(asking, { ...options, holder, ip: name })
     if (name === undefined)
       throw new UsageError("missing required argument 'id-or-ip'\n(--holder will do too)")
     if (pool !== undefined) throw new UsageError('--pool needs --holder')
-    const asking = { client, output, io }
     const skipsQuestions = revision !== undefined || options.yes || dryRun
     const choice = skipsQuestions ? { both: false, ...options } : options
     if (names.length === 1) return releaseOne(asking, name, choice)
@@ -80,7 +83,8 @@ function checkCombination(
 ): void {
   if ((holder ?? revision) === undefined) return
   if (both) throw new UsageError('--both cannot be used with --holder or --revision')
-  if (dryRun) throw new UsageError('--dry-run cannot be used with --holder or --revision')
+  if (dryRun && revision !== undefined)
+    throw new UsageError('--dry-run cannot be used with --revision')
   if (names.length > 1) throw new UsageError('--holder and --revision accept only one host')
 }
 

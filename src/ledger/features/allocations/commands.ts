@@ -6,6 +6,7 @@ import { NetworkChoice } from '../../core/choice/terms.js'
 import { byValue, command, PLAIN, packedByHand, plain, since } from '../../declarations/command.js'
 import {
   CHOICE_VERSION,
+  HOLDER_REQUEST_VERSION,
   HOLDER_VERSION,
   MODEL_VERSION,
   PROMISE_VERSION,
@@ -61,6 +62,8 @@ export type ReleaseAllocationCommand = {
   readonly hold?: false
   /** Declares that the device is gone, so the address is not held until the end of the device's DHCP promise. */
   readonly force?: true
+  /** Ends only this holder's share. The other fields take effect if it is the last holder. */
+  readonly holder?: string
 }
 
 /** Applies the steps in order and atomically, in one log entry. */
@@ -94,6 +97,7 @@ export const allocationCommands = {
     reason: since(5, PLAIN),
     hold: since(7, PLAIN),
     force: since(PROMISE_VERSION, PLAIN),
+    holder: since(HOLDER_REQUEST_VERSION, PLAIN),
   }).asStep(3),
   bulk: packedByHand<BulkCommand>(11, 1, 'steps', plain('steps')),
   /** The new TTL counts from the entry's time; null = never expires. */

@@ -1,11 +1,8 @@
 // Maps each allocation command to its rule and, if a grant can allow it, to the level needed and its targets.
 
-import {
-  releaseAllocation,
-  renewAllocation,
-  updateAllocation,
-} from '../../core/claims/allocation-changes.js'
+import { renewAllocation, updateAllocation } from '../../core/claims/allocation-changes.js'
 import { createAllocation } from '../../core/claims/allocation-creation.js'
+import { releaseShare } from '../../core/claims/shares.js'
 import type { Feature } from '../../core/feature.js'
 import { decideBulk } from './bulk.js'
 import { allocationCommands } from './commands.js'
@@ -19,7 +16,7 @@ export const allocations: Feature<typeof allocationCommands> = {
   rules: {
     'allocation.create': [createAllocation, 'allocate', ofNewAllocation],
     'allocation.update': [updateAllocation, 'allocate', ofAllocation],
-    'allocation.release': [releaseAllocation, 'allocate', ofAllocation],
+    'allocation.release': [releaseShare, 'allocate', ofAllocation],
     bulk: [decideBulk],
     'allocation.renew': [renewAllocation, 'allocate', ofAllocation],
     'allocation.restore': [restoreAllocation, 'allocate', ofRestoration],

@@ -6,16 +6,15 @@ import { placeOfNetwork } from '../../core/access/places.js'
 import { sees, seesVrf } from '../../core/access/touch.js'
 import { ifSeen, seenAllocation, seenNumberPool } from '../../core/access/touch-targets.js'
 import { readAddress } from '../../core/checks.js'
-import { releaseClaim, replaceAllocation } from '../../core/claims/allocation-changes.js'
 import {
   HOLDERS_PER_COMMAND,
   type HolderEntry,
   holderCursor,
-  holdersOf,
   parseHolderCursor,
 } from '../../core/claims/holder.js'
 import { type HolderFilter, holderPage, isWithin } from '../../core/claims/holder-index.js'
 import { checkHolderText } from '../../core/claims/holders.js'
+import { releaseShare } from '../../core/claims/shares.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
@@ -196,18 +195,8 @@ function heldOf(context: CommandContext, entry: HolderEntry): Held {
   }
   const allocation = heldRow(context, id)
   const order = 2n * rangeSize(allocation) + (allocation.kind === 'block' ? 2n : 0n)
-  const as = { type: 'allocation.release', id, ifRevision: null } as const
-  return { entry, value: claimText(allocation), order, as, letGo: () => leave(context, id, name) }
-}
-
-/** Reads the row anew, since another holder of a shared address may have left before. */
-function leave(context: CommandContext, id: number, name: string): Decision {
-  const before = heldRow(context, id)
-  const holders = holdersOf(before).filter(other => other !== name)
-  if (holders.length === 0) return releaseClaim(context, before)
-  const after = { ...before, holders, revision: context.revision }
-  replaceAllocation(context, 'allocation.updated', before, after)
-  return done()
+  const as = { type: 'allocation.release', id, ifRevision: null, holder: name } as const
+  return { entry, value: claimText(allocation), order, as, letGo: () => releaseShare(context, as) }
 }
 
 function heldRow({ rows }: CommandContext, id: number): Allocation {

@@ -38,6 +38,11 @@ t.test('a pipeline that runs twice prints the same, and lets go by name', async 
 
   await cli('allocate --ip 10.20.0.254 --holder a --shared')
   t.has(await cli('allocate --ip 10.20.0.254 --holder b'), { code: 0, err: '' })
+  const joined = JSON.parse((await cli('allocate --ip 10.20.0.254 --holder c -o json')).out)
+  t.has(await cli(`release ${joined.id} --holder c`), { out: 'c no longer holds 1 allocation.\n' })
+  t.has(await cli('release 10.20.0.254 --holder a --dry-run'), {
+    out: 'a would no longer hold:\n  10.20.0.254\nNothing was changed.\n',
+  })
   t.has(await cli('release 10.20.0.254 --holder a'), { out: 'a no longer holds 1 allocation.\n' })
   t.match(JSON.parse((await cli('list --ip 10.20.0.254 -o json')).out), [{ holders: ['b'] }])
   for (const line of ['release', 'release 10.20.0.1 --pool vlans', 'release --holder b --vrf x'])

@@ -67,6 +67,7 @@ type ReleaseInput<Ref> = {
   readonly revision?: number
   readonly hold?: false
   readonly force?: boolean
+  readonly holder?: string
 }
 
 /** @throws ApiError 404 */
@@ -76,6 +77,7 @@ export function releaseCommand<Ref extends StepReference>(body: ReleaseInput<Ref
     id: requireIdOrStepRef<Ref>('Allocation', body.id),
     ifRevision: body.revision ?? null,
     ...(body.hold === undefined ? {} : { hold: body.hold }),
+    ...holderOf(body),
     ...(body.force ? FORCED : {}),
   }
 }

@@ -9,7 +9,13 @@ import { etagWith, notModified } from '../../../answer/etag-answers.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import { replayHeaders } from '../../../answer/send.js'
 import type { Call } from '../../../call.js'
-import { createdOrRepeatedStatus, isRepeated, REPEATED } from '../../../commands/holder-fields.js'
+import {
+  createdOrRepeatedStatus,
+  holderOf,
+  isRepeated,
+  REPEATED,
+  releasedHolderInput,
+} from '../../../commands/holder-fields.js'
 import { expectAllocation, submit } from '../../../commands/submit.js'
 import { expiryListParameters } from '../../../lists/expiry-lists.js'
 import { answerSlowList, pageParameters } from '../../../lists/lists.js'
@@ -38,6 +44,8 @@ import { submitForHosts } from './other-family.js'
 import { releaseRevision } from './release-revision.js'
 
 const tag = 'Allocations'
+const RELEASED =
+  'The addresses are free again, temporarily on hold, or kept by their other holders.'
 
 const createAllocation = defineRoute({
   method: 'POST',
@@ -99,7 +107,7 @@ const releaseAllocation = defineRoute({
   body: schemas.Release,
   bodyOptional: true,
   example: {},
-  answers: { 204: { description: 'The addresses are free again, or temporarily on hold.' } },
+  answers: { 204: { description: RELEASED } },
   handle: async (call, { body }) => {
     // The expected revision comes from the body or from If-Match.
     const ifRevision = releaseRevision(call, body.revision)
@@ -115,20 +123,31 @@ const deleteAllocation = defineRoute({
   id: 'deleteAllocation',
   tag,
   summary: 'Release, for tools that expect DELETE',
-  description: 'The allocation stays readable as a past one. If it has ended already, this is 404.',
+  description:
+    'The allocation stays readable as a past one. If it has ended already, or the given holder does not hold it, this is 404.',
   permission: 'release',
   previewable: true,
   scoped: true,
   conditional: true,
-  answers: { 204: { description: 'The addresses are free again, or temporarily on hold.' } },
-  handle: async call => {
+  query: Type.Object(releasedHolderInput),
+  answers: { 204: { description: RELEASED } },
+  handle: async (call, { query }) => {
     const id = call.param('id')
-    const command = { ...releaseCommand<never>({ id }), ifRevision: ifMatchRevision(call) }
-    const { headers } = await submitForHosts(call, command, null).catch(error => {
-      if (!(error instanceof Refused) || error.refusal.code !== 'allocation-ended') throw error
+    const command = {
+      ...releaseCommand<never>({ id, ...query }),
+      ifRevision: ifMatchRevision(call),
+    }
+    // The holder is part of the request that an Idempotency-Key stands for.
+    const body = query.holder === undefined ? null : holderOf(query)
+    const { headers } = await submitForHosts(call, command, body).catch(error => {
+      if (!(error instanceof Refused)) throw error
+      const { refusal } = error
+      const lacksHolder = refusal.code === 'invalid' && refusal.field === 'holder'
+      if (refusal.code !== 'allocation-ended' && !lacksHolder) throw error
+      const problem = lacksHolder ? `is not held by ${query.holder}` : 'has ended'
       // Tools such as Terraform recognise only a 404 as meaning that the resource has already been deleted.
       const replayed = replayHeaders(error.replayedFrom)
-      throw new ApiError(404, 'allocation-not-found', `Allocation ${id} has ended.`, {}, replayed)
+      throw new ApiError(404, 'allocation-not-found', `Allocation ${id} ${problem}.`, {}, replayed)
     })
     return { status: 204, body: null, headers }
   },

@@ -31,6 +31,7 @@ import { Holder, heldBy } from './holder-view.js'
 const tag = 'Holders'
 const PATH = '/api/v1/holders'
 const CURSOR_CHARS_MAX = 1024
+const FINAL_SEPARATOR = /[^\p{L}\p{M}\p{N}]$/u
 
 const prefix = Type.String({
   ...holderName,
@@ -158,12 +159,15 @@ const keepHolders = defineRoute({
   tag,
   summary: 'Clean up: of the names that start with a prefix, keep only these',
   description:
-    'Read `revision` from the list of holders before you list what to keep: what was taken after it stays too.',
+    'Read `revision` from the list of holders before you list what to keep: holders that were requested after it stay too.',
   permission: 'release',
   scoped: true,
   body: Type.Object(
     {
-      prefix,
+      prefix: Type.String({
+        ...prefix,
+        description: 'Names that start so. It must end with a separator, such as `/`.',
+      }),
       keep: Type.Array(holderName),
       revision,
       network_ids: Type.Optional(
@@ -181,6 +185,7 @@ const keepHolders = defineRoute({
     },
   },
   handle: async (call, { body }) => {
+    requireFinalSeparator(body.prefix)
     const command = {
       type: 'holder.keep' as const,
       prefix: body.prefix,
@@ -194,6 +199,13 @@ const keepHolders = defineRoute({
     return { status: 200, body: JSON.stringify({ released, next: writeCursor(next) }), headers }
   },
 })
+
+/** Without a separator, a clean-up of `ci/runner-3` would release the holders of `ci/runner-30`. @throws ApiError 400 */
+function requireFinalSeparator(text: string): void {
+  if (FINAL_SEPARATOR.test(text)) return
+  const clause = `it must end with a separator, as in ${text}/, because it would also match ${text}0; release other holders by name with POST ${PATH}/release`
+  throw invalidValueError('prefix', text, clause)
+}
 
 function writeCursor(cursor: string | null): string | null {
   return cursor === null ? null : Buffer.from(cursor).toString('base64url')

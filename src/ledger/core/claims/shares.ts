@@ -1,0 +1,24 @@
+// Ends one holder's share of an address. The address itself is released only with its last holder.
+
+import { isFailure } from '../../../lib/index.js'
+import type { ReleaseAllocationCommand } from '../../features/allocations/commands.js'
+import type { CommandContext } from '../command-context.js'
+import { answer, type Decision, invalid } from '../decision.js'
+import { claimText } from '../history/images.js'
+import { liveAllocation, releaseAllocation, replaceAllocation } from './allocation-changes.js'
+import { holdersOf } from './holder.js'
+
+/** The rule of `allocation.release`, and of every other release of a holder's allocation. */
+export function releaseShare(context: CommandContext, command: ReleaseAllocationCommand): Decision {
+  const { holder } = command
+  if (holder === undefined) return releaseAllocation(context, command)
+  const before = liveAllocation(context, command)
+  if (isFailure(before)) return before
+  if (!holdersOf(before).includes(holder))
+    return invalid('holder', holder, `does not hold ${claimText(before)}`)
+  const holders = holdersOf(before).filter(other => other !== holder)
+  if (holders.length === 0) return releaseAllocation(context, command)
+  const after = { ...before, holders, revision: context.revision }
+  const allocation = replaceAllocation(context, 'allocation.updated', before, after)
+  return answer({ type: 'allocation', allocation })
+}
