@@ -24,7 +24,12 @@ export type { AllocationWarning } from './core/claims/allocation-warnings.js'
 export * from './core/claims/holder.js'
 export type { HolderFilter, HolderPageRequest } from './core/claims/holder-index.js'
 export { checkHolder } from './core/claims/holders.js'
-export { isKept, KEPT_PER_NETWORK_MAX, keeperOf } from './core/claims/import-reservations.js'
+export {
+  isFormerGateway,
+  isKept,
+  KEPT_PER_NETWORK_MAX,
+  keeperOf,
+} from './core/claims/import-reservations.js'
 export {
   type KeptInRange,
   type KeptWarning,

@@ -109,6 +109,7 @@ export const EXPECTED = [
   'reservation.moved',
   'gateway moved',
   'gateway took over',
+  'a former gateway kept',
   'network kept',
   'pool.create',
   'pool.update',

@@ -152,7 +152,7 @@ export const directedKept: readonly (readonly Command[])[] = [
     merge(1, 2),
     handOver(3),
   ],
-  // They go to a parent that cannot take the gateway, and to a pool.
+  // They go to a parent that has its own gateway, and to a pool.
   [
     subnet('10.0.0.0/26', { gateway: '10.0.0.1' }),
     subnet('10.0.0.16/28', { gateway: '10.0.0.17' }),

@@ -2,11 +2,14 @@
 // the slow reference model that the ledger is compared with.
 import {
   type AddressRange,
+  addressBits,
+  formatCidr,
   type KeptWarning,
   keptAddressesText,
   type Network,
   type Reservation,
 } from '../../src/ledger/index.js'
+import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
 import { contains, isFree, type ModelSpace, rangeOf, single } from './model-space.js'
 
@@ -80,4 +83,40 @@ export function passOn(claims: ModelClaims, kept: Reservation, heir: Network | u
   if (heir !== undefined && cell?.usable && isFree(cell))
     claims.putReservation({ ...kept, networkId: heir.id, revision: claims.now.revision })
   else giveWay(claims, [kept])
+}
+
+/** Keeps the address that was the gateway of `former`, if it is now free in the heir. */
+export function keepFormerGateway(claims: ModelClaims, former: Network, heir: Network): void {
+  const first = former.subnet?.gateway ?? null
+  const [cell] = first === null ? [] : claims.space.cells(heir, single(first))
+  if (first === null || !cell?.usable || !isFree(cell)) return
+  note('a former gateway kept')
+  const id = claims.nextReservationId()
+  const { vrfId, family } = heir
+  const { timeMs: createdMs, revision } = claims.now
+  claims.space.reservations.push({
+    id,
+    uid: `00000000-0001-4000-8000-${id.toString(16).padStart(12, '0')}`,
+    networkId: heir.id,
+    vrfId,
+    family,
+    first,
+    prefixLength: addressBits(family),
+    reason: `It was the gateway of ${formatCidr(former)}.`,
+    holder: 'former gateway',
+    holderId: null,
+    status: 'active',
+    createdMs,
+    expiresMs: null,
+    endedMs: null,
+    allocationId: null,
+    madeNetworkId: null,
+    cancelReason: null,
+    isHidden: false,
+    revision,
+    details: null,
+    discovered: false,
+    isKept: true,
+    mentionedAs: 'gateway',
+  })
 }

@@ -30,7 +30,7 @@ import {
   reserver,
   textOf,
 } from './model-holders.js'
-import { giveWay, isKept, keptIn, passOn, reservedFirmly } from './model-kept.js'
+import { giveWay, isKept, keepFormerGateway, keptIn, passOn, reservedFirmly } from './model-kept.js'
 import { checkNamesApart } from './model-names.js'
 import { refuse, unlessRefused } from './model-refused.js'
 import { contains, isHeld, isInside, isLive, rangeOf, single, touches } from './model-space.js'
@@ -204,6 +204,11 @@ export class ModelReshaping {
       const made = target.id === NEW && { id: this.claims.nextNetworkId(), createdMs: now.timeMs }
       return { ...target, ...made, updatedMs: now.timeMs, revision: now.revision }
     })
+    const ungated = losingGateways(sources, targets)
+    for (const former of ungated) {
+      const ip = formatAddress(former.family, gatewayOf(former) ?? 0n)
+      this.claims.warnings.push({ code: 'gateway-merged-away', cidr: formatCidr(former), ip })
+    }
     if (heir === undefined && targets.every(({ id }) => id !== NEW)) {
       const [main] = targets as [Network]
       const left = sources.filter(
@@ -214,11 +219,13 @@ export class ModelReshaping {
     this.noteHeirs(sources, networks)
     const others = space.networks.filter(network => !sources.includes(network))
     space.networks = [...others, ...networks].sort((a, b) => a.id - b.id)
-    return networks.map((network, at) => {
+    const results = networks.map((network, at): Result => {
       adopt(this.claims, network, adoptions[at] as Adopted)
       adopt(this.claims, network, { ...NOTHING, ...contents[at] })
       return { type: 'network', network }
     })
+    for (const former of ungated) keepFormerGateway(this.claims, former, networks[0] as Network)
+    return results
   }
 
   /** Pools and regions keep their place, and no source may grow beyond a network around it. */
@@ -311,13 +318,10 @@ export class ModelReshaping {
     targets.forEach((target, at) => {
       checkApart(target, contents[at] as Content)
     })
-    for (const source of sources) {
-      const gateway = gatewayOf(source)
-      if (gateway === null) continue
-      const keeps = (target: Network) =>
-        gatewayOf(target) === gateway && contains(usableRange(target), single(gateway))
-      const what = formatAddress(source.family, gateway)
-      if (!targets.some(keeps)) refuse({ ...left, what, holder: gatewayHolder(source) })
+    const [ungated] = sources.length > targets.length ? [] : losingGateways(sources, targets)
+    if (ungated !== undefined) {
+      const what = formatAddress(ungated.family, gatewayOf(ungated) ?? 0n)
+      refuse({ ...left, what, holder: gatewayHolder(ungated) })
     }
     return contents
   }
@@ -337,6 +341,16 @@ export class ModelReshaping {
       }
     }
   }
+}
+
+function losingGateways(sources: readonly Network[], targets: readonly Network[]): Network[] {
+  return sources.filter(source => {
+    const gateway = gatewayOf(source)
+    if (gateway === null) return false
+    return !targets.some(
+      target => gatewayOf(target) === gateway && contains(usableRange(target), single(gateway)),
+    )
+  })
 }
 
 /** The claims of the sources may not overlap in one network, as a block and those in a network inside it would. */

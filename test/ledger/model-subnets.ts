@@ -18,7 +18,14 @@ import type { ModelClaims } from './model-claims.js'
 import { fieldsAfter } from './model-details.js'
 import { edited } from './model-edits.js'
 import { takenByReservation } from './model-holders.js'
-import { AS_GATEWAY, giveWay, isKept, keptIn, reservedFirmly } from './model-kept.js'
+import {
+  AS_GATEWAY,
+  giveWay,
+  isKept,
+  keepFormerGateway,
+  keptIn,
+  reservedFirmly,
+} from './model-kept.js'
 import type { ModelNumbers } from './model-numbers.js'
 import { type Now, refuse } from './model-refused.js'
 import { contains, rangeOf, single } from './model-space.js'
@@ -152,6 +159,7 @@ export class ModelSubnets {
     }
     const after = edited(this.now, before, set)
     this.claims.space.replaceNetwork(after)
+    keepFormerGateway(this.claims, before, after)
     return after
   }
 

@@ -77,6 +77,7 @@ export type AddressTenure = {
     readonly dhcp: boolean
     readonly discovered: boolean
     readonly kept?: boolean | undefined
+    readonly former_gateway?: boolean | undefined
     readonly expires_at: string | null
   } | null
   readonly since: string | null
@@ -2150,6 +2151,7 @@ export type ListedAddress = {
   readonly dhcp?: boolean | undefined
   readonly discovered?: boolean | undefined
   readonly kept?: boolean | undefined
+  readonly former_gateway?: boolean | undefined
   readonly tenant?: string | undefined
   readonly site?: string | undefined
   readonly role?: string | undefined
@@ -3471,6 +3473,7 @@ export type Reservation = {
   readonly expires_at: string | null
   readonly discovered: boolean
   readonly kept?: boolean | undefined
+  readonly former_gateway?: boolean | undefined
   readonly revision: number
   readonly hostname?: string | null | undefined
   readonly mac_address?: string | null | undefined
@@ -4240,6 +4243,7 @@ export type TakenAddress = {
   readonly dhcp?: boolean | undefined
   readonly discovered?: boolean | undefined
   readonly kept?: boolean | undefined
+  readonly former_gateway?: boolean | undefined
   readonly ends_at: string | null
   readonly source?: string | undefined
   readonly missing_since?: string | undefined

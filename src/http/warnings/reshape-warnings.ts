@@ -50,6 +50,8 @@ export const reshapeWarnings: Sentences<GrantWarning | ReshapeWarning | SourceWa
     `This also deletes ${countWithNoun(count, 'host')} labelled with the site ${site}${count === 1 ? ':' : ', such as'} ${ip}. Check whether that site still needs ${count === 1 ? 'it' : 'them'}.`,
   'source-ownership-ended': ({ what, source }) =>
     `With this change, the source ${source} no longer owns ${what}. Update its listing, or its next run will try to add the entry again.`,
+  'gateway-merged-away': ({ cidr, ip }) =>
+    `The hosts of ${cidr} get the gateway of the resulting network. Their former gateway ${ip} is not handed out.`,
   'gateway-goes-to-parent': ({ cidr, ip }) =>
     `${ip} becomes the gateway of ${cidr}, so that it is not handed out.`,
 }

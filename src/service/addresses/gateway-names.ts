@@ -51,9 +51,10 @@ export function gatewayNameSteps(
     if (name === oldName) return []
     return [name === null ? unnamed(old) : renamed(old, name)]
   }
-  const leaving = old === null || oldName === null ? [] : [unnamed(old)]
-  if (name === null || (gateway === null && name === oldName)) return leaving
+  if (name === null || (gateway === null && name === oldName)) return []
   if (gateway === null) throw new ServiceRefused({ code: 'no-gateway-to-name', name })
+  // The former router stays as a host. It loses its name only if the request gives that name to the new gateway.
+  const leaving = old !== null && name === oldName ? [renamed(old, null)] : []
   return [...leaving, ...arrivingSteps({ ...wanted, gateway, name }, reads)]
 }
 

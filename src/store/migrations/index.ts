@@ -39,6 +39,7 @@ import { zoneKeys0017 } from './0017-zone-keys.js'
 import { siteChanges0018 } from './0018-site-changes.js'
 import { sources0018 } from './0018-sources.js'
 import { webhooks0018 } from './0018-webhooks.js'
+import { formerGateways0019Reverse } from './0019-former-gateways.js'
 import { loginTokens0019, loginTokens0019Reverse } from './0019-login-tokens.js'
 import type { Reverse } from './reverse.js'
 
@@ -72,7 +73,7 @@ export const SCHEMA_VERSION = steps.length
  * Every new schema needs an entry.
  */
 const reverses: Readonly<Record<number, readonly Reverse[]>> = {
-  19: [loginTokens0019Reverse],
+  19: [formerGateways0019Reverse, loginTokens0019Reverse],
 }
 
 /**

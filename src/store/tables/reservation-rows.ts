@@ -76,8 +76,8 @@ export const ACTIVE_FIELDS = RESERVATION_COLUMNS.split(',').length
 export const NO_NETWORK = 0
 
 const DISCOVERED = 1
-/** The values of `discovered` for an import reservation, by how its address was mentioned. */
-const KEPT = { unknown: 2, address: 3, range: 4 } as const
+/** The values of `discovered` for an import reservation, by how its address was mentioned, and for a former gateway. */
+const KEPT = { unknown: 2, address: 3, range: 4, gateway: 5 } as const
 
 const detailsCodec = new RecordCodec(ReservationDetails)
 
@@ -265,6 +265,7 @@ export function activeReservationFromRow(raw: ActiveReservationRow): Reservation
     ...(raw[14] >= KEPT.unknown && { isKept: true }),
     ...(raw[14] === KEPT.address && { mentionedAs: 'address' }),
     ...(raw[14] === KEPT.range && { mentionedAs: 'range' }),
+    ...(raw[14] === KEPT.gateway && { mentionedAs: 'gateway' }),
     ...(raw[15] !== null && { sourceId: raw[15] }),
     ...(raw[16] !== null && { missingSinceMs: raw[16] }),
     ...(raw[17] !== null && { isCloud: true }),

@@ -120,7 +120,11 @@ export function AddressPanel(props: Props): ReactNode {
             </Fact>
           </dl>
           {state === 'held' && mac && <p className="quiet dhcp-note">{t('dhcpHeldForClient')}</p>}
-          {holder?.record?.kept && <p className="quiet dhcp-note">{t('keptWhy')}</p>}
+          {holder?.record?.kept && (
+            <p className="quiet dhcp-note">
+              {t(holder.record.former_gateway ? 'formerGatewayWhy' : 'keptWhy')}
+            </p>
+          )}
           {isScanned && <SightingSection network={network} address={address} />}
           {allocation && !allocation.dhcp && (
             <HolderSection

@@ -16,9 +16,11 @@ export const stateNames: { readonly [state in AddressState]: TextKey } = {
   edge: 'notUsable',
 }
 
-/** The translation key for the state of one address. It distinguishes import reservations from other reservations. */
-export const stateNameOf = (occupant: Occupant | undefined): TextKey =>
-  occupant?.record?.kept ? 'importReservation' : stateNames[occupant?.state ?? 'free']
+/** The translation key for the state of one address. It distinguishes the kinds of reservations. */
+export function stateNameOf(occupant: Occupant | undefined): TextKey {
+  if (occupant?.record?.former_gateway) return 'formerGateway'
+  return occupant?.record?.kept ? 'importReservation' : stateNames[occupant?.state ?? 'free']
+}
 
 /** A miniature grid cell for the legend and lists. */
 export function Swatch({ state }: { readonly state: AddressState }): ReactNode {

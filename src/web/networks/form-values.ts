@@ -54,9 +54,8 @@ const textsInForm = (data: FormData): Texts => ({
 /** Only the changed fields, so concurrent edits to other fields are kept. @throws Refusal */
 export function changesBetween(old: Texts, next: Texts, vlans: readonly Vlan[]): object {
   const sent = new Set(names.filter(name => old[name] !== next[name]))
-  // New tags would replace the labels, which are stored among them, and the name follows the gateway.
+  // New tags would replace the labels, which are stored among them.
   if (sent.has('tags')) for (const key of labelKeys) sent.add(key)
-  if (sent.has('gateway') && old.gateway_name) sent.add('gateway_name')
   return Object.assign({}, ...Array.from(sent, name => fieldsOf(name, next[name], vlans)))
 }
 

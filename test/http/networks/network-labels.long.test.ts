@@ -57,7 +57,8 @@ t.test("the gateway's name is created, changed, moved and released", async t => 
   t.equal(created.adopted_allocations, undefined)
   t.equal((await patch({ gateway_name: 'core' })).gateway_name, 'core')
   await patch({ gateway: '10.0.0.254', gateway_name: 'core' })
-  t.same(await hosts(), ['10.0.0.254 core'])
+  t.same(await hosts(), ['10.0.0.1 null', '10.0.0.254 core'], 'only the name moves')
+  await call('DELETE', 'allocations/alloc-1')
   await patch({ gateway_name: null })
   t.same(await hosts(), [])
   await patch({ gateway_name: 'again' })
@@ -66,6 +67,28 @@ t.test("the gateway's name is created, changed, moved and released", async t => 
   await call('PATCH', 'allocations/alloc-2', { mac_address: '02:00:00:00:00:01' })
   await patch({ gateway_name: null })
   t.same(await hosts(), ['10.0.0.254 null'], 'its MAC is kept')
+})
+
+for (const body of [
+  { gateway: null },
+  { gateway: null, gateway_name: 'rtr' },
+  { gateway: null, gateway_name: null },
+  { gateway: '10.0.0.254', gateway_name: null },
+])
+  t.test(`a named router stays as a host after ${JSON.stringify(body)}`, async t => {
+    const { patch, hosts } = await start(t, { gateway: '10.0.0.1', gateway_name: 'rtr' })
+    t.equal((await patch(body)).gateway, body.gateway)
+    t.same(await hosts(), ['10.0.0.1 rtr'])
+  })
+
+t.test('a former gateway is listed as such, and an undo makes it the gateway again', async t => {
+  const { call, path, patch } = await start(t, { gateway: '10.0.0.1' })
+  const { revision } = await patch({ gateway: '10.0.0.254' })
+  const reservations = async () => (await call('GET', 'reservations')).json
+  t.match(await reservations(), [{ ip: '10.0.0.1', kept: true, former_gateway: true }])
+  t.equal((await call('POST', `changes/${revision}/undo`)).status, 200)
+  t.equal((await call('GET', path)).json.gateway, '10.0.0.1')
+  t.same(await reservations(), [])
 })
 
 t.test('a refused name changes nothing', async t => {

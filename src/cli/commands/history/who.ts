@@ -180,10 +180,14 @@ function settingLines(settings: readonly Api.DhcpReference[]): Lines {
 }
 
 /** @param owner `import ID` */
-function keptHints(ip: string, owner: string | null): Lines {
+type Holder = NonNullable<Api.AddressTenure['holder']>
+
+function keptHints(ip: string, { owner, former_gateway }: Holder): Lines {
   return {
     'to use it': `ipam allocate --ip ${ip}`,
-    'to free all': `ipam import --free ${owner?.split(' ')[1]}`,
+    ...(former_gateway
+      ? { 'to free it': `ipam reservation cancel ${ip}` }
+      : { 'to free all': `ipam import --free ${owner?.split(' ')[1]}` }),
   }
 }
 
@@ -202,7 +206,7 @@ function describe(tenure: Api.AddressTenure, otherVrfs: string, related: Lines):
     owner: holder.owner,
     description: holder.description,
     tags: holder.tags.join(','),
-    ...(holder.kept && until === null && keptHints(ip, holder.owner)),
+    ...(holder.kept && until === null && keptHints(ip, holder)),
     fields: fieldsText(holder.custom_fields),
     [state === 'hold' ? 'held until' : 'expires']:
       holder.expires_at && localTime(holder.expires_at),
@@ -211,7 +215,7 @@ function describe(tenure: Api.AddressTenure, otherVrfs: string, related: Lines):
     allocation: `${holder?.dhcp ? 'leased by DHCP' : 'allocated'} as ${holder?.resource}`,
     hold: `on hold after ${holder?.resource} ended`,
     reservation: holder?.kept
-      ? `import reservation (${holder.resource})`
+      ? `${holder.former_gateway ? 'former gateway' : 'import reservation'} (${holder.resource})`
       : `reserved${holder?.discovered ? ' for an unknown device' : ''} as ${holder?.resource}`,
     gateway: 'the gateway',
     nobody: 'nobody',

@@ -101,7 +101,7 @@ const gatewayName = Type.Optional(
   Type.Unsafe<string | null>({
     ...hostname,
     description:
-      "The host name of the allocation at the gateway's address, which is created, renamed or released.",
+      "The host name of the allocation at the gateway's address, which is created, renamed or released. The host at a former gateway stays.",
   }),
 )
 

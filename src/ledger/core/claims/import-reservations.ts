@@ -1,6 +1,6 @@
 // An address that an imported file only mentions is "kept": it has a reservation of nobody's, so that no automatic choice
 // takes it. That reservation gives way to whatever names the address, or needs its place. For ranges, see
-// kept-in-range.ts.
+// kept-in-range.ts. A former gateway is kept in the same way.
 
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'
@@ -19,6 +19,9 @@ type KeptFacts = Pick<Reservation, 'holder' | 'reason' | 'discovered'> & {
 }
 
 export const isKept = (reservation: Reservation): boolean => reservation.isKept === true
+
+export const isFormerGateway = (reservation: Reservation): boolean =>
+  reservation.mentionedAs === 'gateway'
 
 /** The holder of the addresses that this import keeps. No username has a blank. */
 export const keeperOf = (importUid: string): string => `import ${importUid}`
@@ -68,14 +71,16 @@ export function keep(
 ): Reservation | Refused | null {
   if (!isFreeForHost(node, address)) return null
   const { network } = node
-  if (!discovered && node.reservations >= KEPT_PER_NETWORK_MAX) {
+  const isImported = !discovered && mentionedAs !== 'gateway'
+  if (isImported && node.reservations >= KEPT_PER_NETWORK_MAX) {
     const why = `has ${KEPT_PER_NETWORK_MAX} reservations, so no more addresses are kept there`
     return invalid('network', formatCidr(network), why)
   }
   const { vrfId, family } = network
   const cidr = { family, first: address, prefixLength: addressBits(family) }
   const kind = discovered ? { discovered } : { isKept: true, ...(mentionedAs && { mentionedAs }) }
-  const facts = { uid: uidFromHistory(context), reason, expiresMs: null, ...kind }
+  const uid = mentionedAs === 'gateway' ? uidFromNextId(context) : uidFromHistory(context)
+  const facts = { uid, reason, expiresMs: null, ...kind }
   const origin = { actor: holder, clientAddress: null, userAgent: null }
   return reserve(context, { node, vrfId, cidr }, facts, origin)
 }
@@ -88,6 +93,14 @@ function isFreeForHost({ network, space }: NetworkNode, address: bigint): boolea
 
 /** Every node must make the same UUID, so it is the place of the next change in history. */
 function uidFromHistory({ changesMade, revision }: CommandContext): string {
-  const hex = (value: number, digits: number): string => value.toString(16).padStart(digits, '0')
   return `${hex(changesMade, 8)}-0000-4000-8000-${hex(revision, 12)}`
+}
+
+/** Unlike the place in history, the id does not depend on how many other things a merge has moved. */
+function uidFromNextId({ rows }: CommandContext): string {
+  return `00000000-0001-4000-8000-${hex(rows.lastId('reservation') + 1, 12)}`
+}
+
+function hex(value: number, digits: number): string {
+  return value.toString(16).padStart(digits, '0')
 }

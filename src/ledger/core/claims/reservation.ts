@@ -27,7 +27,7 @@ import { sourceMarks } from './source-marks.js'
 
 export type ReservationStatus = NameOf<typeof reservationStatuses>
 
-/** Whether an imported file mentions an address on its own, or as part of a range. */
+/** Whether an imported file mentions an address on its own or as part of a range, or a network had it as its gateway. */
 export type MentionedAs = NameOf<typeof mentionKinds>
 
 /** What the allocation gets when the reservation is allocated. */
@@ -97,7 +97,7 @@ export const Reservation = record({
     historyAs('discovered', flag, discovered => discovered || undefined),
     () => false,
   ),
-  /** Made because an imported file mentions the address; see import-reservations.ts. Absent unless true. */
+  /** Made for an address that an imported file mentions, or a former gateway; see import-reservations.ts. Absent unless true. */
   isKept: optional(historyAs('kept', flag, isKept => isKept || undefined)),
   /** Only with `isKept`. Absent if the reservation was made before `MENTION_ORIGIN_VERSION`. */
   mentionedAs: optional(oneOf(mentionKinds)),

@@ -65,4 +65,5 @@ export type ReshapeWarning =
       readonly count: number
       readonly ip: string
     }
+  | { readonly code: 'gateway-merged-away'; readonly cidr: string; readonly ip: string }
   | { readonly code: 'gateway-goes-to-parent'; readonly cidr: string; readonly ip: string }

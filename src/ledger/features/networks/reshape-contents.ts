@@ -13,6 +13,7 @@ import type { Allocation, Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import type { ClaimHolder } from '../../core/outcomes.js'
 import type { ClaimStretch, LedgerRows } from '../../core/ports.js'
+import { FORMER_GATEWAY_VERSION } from '../../declarations/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import {
@@ -129,7 +130,8 @@ export function distribute(
     )
     .find(refused => refused !== null)
   if (overlapping) return overlapping
-  const networkLosingGateway = sources.find(({ network }) => !keepsGateway(network, plans))?.network
+  const mayLoseGateway = context.version >= FORMER_GATEWAY_VERSION && sources.length > plans.length
+  const [networkLosingGateway] = mayLoseGateway ? [] : losingGateways(sources, plans)
   if (networkLosingGateway !== undefined)
     return leftOutside(
       formatAddress(networkLosingGateway.family, gatewayOf(networkLosingGateway) ?? 0n),
@@ -240,6 +242,14 @@ export function mustMove(
   item: { readonly networkId: number | null; readonly vrfId: number },
 ): boolean {
   return target.id !== item.networkId || target.vrfId !== item.vrfId
+}
+
+/** The sources whose gateway is not that of any target. Only networks that become one may have such a gateway. */
+export function losingGateways(
+  sources: readonly NetworkNode[],
+  plans: readonly TargetPlan[],
+): Network[] {
+  return sources.map(({ network }) => network).filter(network => !keepsGateway(network, plans))
 }
 
 /** Whether the network's gateway, if any, is still the gateway and a usable address of some target. */

@@ -55,6 +55,7 @@ import {
   checkBlocksEmpty,
   distribute,
   leavesVrf,
+  losingGateways,
   mayReserve,
   mustMove,
   type Reshaping,
@@ -119,6 +120,10 @@ function warnOfReshaping(context: CommandContext, reshaping: Reshaping): void {
   const { sources, plans, carry } = reshaping
   const [before, after] = [sources.map(node => node.network), plans.map(plan => plan.target)]
   warnOfNewMask(context, before, after)
+  for (const former of losingGateways(sources, plans)) {
+    const ip = formatAddress(former.family, gatewayOf(former) ?? 0n)
+    context.warn({ code: 'gateway-merged-away', cidr: formatCidr(former), ip })
+  }
   const takesInOthers = () =>
     sources.length > plans.length ||
     Object.values(effectsOf(context, before, plans).adopted).some(count => count > 0)
@@ -240,6 +245,7 @@ function checkRoomInHistory({ version }: CommandContext, rows: number): Refused 
 function changeCountOf(sources: readonly NetworkNode[], plans: readonly TargetPlan[]): number {
   const keptIds = new Set(plans.map(({ target }) => target.id))
   let count = sources.filter(({ network }) => !keptIds.has(network.id)).length
+  count += losingGateways(sources, plans).length
   for (const plan of plans) {
     const { claims, reservations, ranges, adoption } = plan
     const moved = [...claims, ...reservations, ...ranges].filter(item => mustMove(plan, item))

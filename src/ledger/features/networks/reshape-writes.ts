@@ -17,9 +17,11 @@ import { withholdNames } from '../dns/arriving-names.js'
 import { writeGrantCuts } from '../teams/grant-cuts.js'
 import { adopt } from './adoption.js'
 import { writeCarry } from './carry/carry.js'
+import { keepFormerGateway } from './former-gateways.js'
 import { enclosingBlockStateOf } from './networks.js'
 import {
   leavesVrf,
+  losingGateways,
   movedClaims,
   mustMove,
   type Reshaping,
@@ -29,6 +31,8 @@ import {
 export function writeReshaping(context: CommandContext, reshaping: Reshaping): readonly Network[] {
   writeGrantCuts(context, reshaping.grantCuts)
   const networks = applyPlans(context, reshaping)
+  for (const former of losingGateways(reshaping.sources, reshaping.plans))
+    keepFormerGateway(context, former, (networks[0] as Network).id)
   withholdNames(context, reshaping.withheldIds)
   writeCarry(context, reshaping.carry)
   if (leavesVrf(reshaping)) displaceClients(context, movedClaims(reshaping))

@@ -28,6 +28,7 @@ import { isSingleAddress, networkRange, rangeContains } from '../../space/addres
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import { edgesOf } from '../../space/networks/usable-edges.js'
 import type { SubnetFacts } from './commands.js'
+import { keepFormerGateway } from './former-gateways.js'
 import { gatewayTextIn } from './gateway-ends.js'
 import { type Prepared, written } from './network-effects.js'
 import { makeNetwork, type NetworkPlan, planNetwork, saveNetwork } from './networks.js'
@@ -212,7 +213,9 @@ function prepareEdit(
     const gateway = gatewayOf({ ...network, ...set })
     const router = gateway === null ? null : unheldAt(context, node, gateway)
     if (router !== null) giveWayToGateway(context, router)
-    return saveNetwork(context, network, set, edgesInBlocks)
+    const saved = saveNetwork(context, network, set, edgesInBlocks)
+    keepFormerGateway(context, network, network.id)
+    return saved
   }
   return { write }
 }

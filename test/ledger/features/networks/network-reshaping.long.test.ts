@@ -105,13 +105,13 @@ t.test('a network is split, and merged again', t => {
   t.end()
 })
 
-t.test('a split or merge that would strand a range or a gateway is refused', t => {
+t.test('a split or resize that would strand a range or a gateway is refused', t => {
   const world = new World()
   world.result(subnet('10.0.0.0/24', { gateway: '10.0.0.1' }))
   world.result(subnet('10.0.1.0/24', { gateway: '10.0.1.1' }))
   world.result(allocate(1, { first: '10.0.0.120', last: '10.0.0.130' }))
   t.match(world.refusal(split(1, 25)), { code: 'left-outside', what: '10.0.0.120-10.0.0.130' })
-  t.match(world.refusal(merge(1, 2)), { code: 'left-outside', what: '10.0.1.1' })
+  t.match(world.refusal(resize(2, '10.0.1.128/25')), { code: 'left-outside', what: '10.0.1.1' })
   // A pool cannot be resized.
   world.result(pool('blocks', '10.5.0.0/16'))
   t.match(world.refusal(resize(3, '10.4.0.0/15')), { code: 'network-fixed', facet: 'pool' })

@@ -1,7 +1,7 @@
 // The rows of GET /api/v1/addresses, as JSON and as CSV.
 import { Type } from '@sinclair/typebox'
 import { csvText, escapeFormula } from '../../../../export/index.js'
-import { formatCidr, isDhcpLease, isKept, labelKeys } from '../../../../ledger/index.js'
+import { formatCidr, isDhcpLease, labelKeys } from '../../../../ledger/index.js'
 import { assert } from '../../../../lib/index.js'
 import { listingStates, type Occupant, type Reads } from '../../../../service/index.js'
 import {
@@ -19,7 +19,7 @@ import {
   ownLabelSchema,
   ownLabelsOf,
 } from '../sites/inherited-labels.js'
-import { presentTaken, TakenAddress } from './taken-address.js'
+import { keptMarks, presentTaken, TakenAddress } from './taken-address.js'
 
 export const ListedAddress = Type.Object(
   {
@@ -53,6 +53,7 @@ export const ListedAddress = Type.Object(
     dhcp: TakenAddress.properties.dhcp,
     discovered: TakenAddress.properties.discovered,
     kept: TakenAddress.properties.kept,
+    former_gateway: TakenAddress.properties.former_gateway,
     tenant: ownLabelSchema,
     site: ownLabelSchema,
     role: ownLabelSchema,
@@ -93,7 +94,7 @@ export function ownFields(occupant: Exclude<Occupant, { kind: 'gateway' }>) {
       tags: details?.tags ?? [],
       custom_fields: details?.customFields ?? {},
       discovered,
-      ...(isKept(occupant.reservation) && { kept: true }),
+      ...keptMarks(occupant.reservation),
     }
   }
   const { id, allocatedMs } = occupant.allocation

@@ -5,6 +5,7 @@ import {
   type Command,
   formatAddress,
   formatCidr,
+  isFormerGateway,
   isSingleAddress,
   type ReservationChanges,
   type Reservation as Row,
@@ -30,6 +31,7 @@ import {
 import { expiryTimeSchema, parseFutureTime } from '../../../request/dates.js'
 import { formatId, requireId, requireIdOrStepRef } from '../../../request/ids.js'
 import { sourceFields } from '../sources/source-fields.js'
+import { TakenAddress } from './taken-address.js'
 
 const REASON_CHARACTERS_MAX = 1000
 
@@ -56,11 +58,10 @@ export const Reservation = view<Row, Reads>('Reservation', {
     Type.Boolean({ description: 'Made because the address was seen in use.' }),
     ({ discovered }) => discovered,
   ],
-  kept: [
-    Type.Optional(
-      Type.Boolean({ description: 'Present if an import keeps it: whoever names it gets it.' }),
-    ),
-    ({ isKept }) => isKept,
+  kept: [TakenAddress.properties.kept, ({ isKept }) => isKept],
+  former_gateway: [
+    TakenAddress.properties.former_gateway,
+    reservation => isFormerGateway(reservation) || undefined,
   ],
   revision: [
     Type.Integer({ description: 'Log index of its last change.' }),

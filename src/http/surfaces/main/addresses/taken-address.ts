@@ -8,8 +8,10 @@ import {
   DECLINED,
   formatAddress,
   isDhcpLease,
+  isFormerGateway,
   isKept,
   type Network,
+  type Reservation,
 } from '../../../../ledger/index.js'
 import {
   isConflict,
@@ -53,7 +55,13 @@ export const TakenAddress = Type.Object(
       Type.Boolean({ description: 'Whether it is reserved because it was seen in use.' }),
     ),
     kept: Type.Optional(
-      Type.Boolean({ description: 'Present if an import keeps it: whoever names it gets it.' }),
+      Type.Boolean({
+        description:
+          'Present if an import keeps it, or it was a gateway: whoever names it gets it.',
+      }),
+    ),
+    former_gateway: Type.Optional(
+      Type.Boolean({ description: 'Present if it is kept because it was the gateway.' }),
     ),
     ends_at: nullableTimestampSchema,
     ...sourceSchemas,
@@ -71,6 +79,13 @@ export function presentTakenWithSource(occupant: Occupant, reads: Reads) {
   return { ...taken, source, missing_since: missingSinceOf(entry, reads) }
 }
 
+export function keptMarks(reservation: Reservation): { kept?: true; former_gateway?: true } {
+  return {
+    ...(isKept(reservation) && { kept: true }),
+    ...(isFormerGateway(reservation) && { former_gateway: true }),
+  }
+}
+
 export function presentTaken(occupant: Occupant) {
   const range = rangeOfOccupant(occupant)
   switch (occupant.kind) {
@@ -83,7 +98,7 @@ export function presentTaken(occupant: Occupant) {
         description: reason,
         owner: details?.owner ?? holder,
         discovered,
-        ...(isKept(occupant.reservation) && { kept: true }),
+        ...keptMarks(occupant.reservation),
         ends_at: timeOrNull(expiresMs),
       }
       const given = details && {

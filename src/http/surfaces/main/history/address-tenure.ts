@@ -7,6 +7,7 @@ import { timestampOrNull, wholeSeconds } from '../../../answer/timestamps.js'
 import { allocatedRangeText, reservedRangeText } from '../../../history/actions.js'
 import { WatchEvent } from '../../../history/events.js'
 import { formatId } from '../../../request/ids.js'
+import { TakenAddress } from '../addresses/taken-address.js'
 
 const nullableText = (description: string) => Type.String({ nullable: true, description })
 
@@ -30,9 +31,8 @@ const Holder = Type.Object(
     custom_fields: Type.Object({}, { additionalProperties: true }),
     dhcp: Type.Boolean({ description: 'Whether it was a DHCP lease.' }),
     discovered: Type.Boolean({ description: 'Whether it was reserved for an unknown device.' }),
-    kept: Type.Optional(
-      Type.Boolean({ description: 'Present if an import keeps it: whoever names it gets it.' }),
-    ),
+    kept: TakenAddress.properties.kept,
+    former_gateway: TakenAddress.properties.former_gateway,
     expires_at: nullableText('When it was due to end; of a DHCP lease, after its last renewal.'),
   },
   { nullable: true, description: 'With the details it had then.', ...noExtraFields },
@@ -80,6 +80,7 @@ export function presentHolder(reads: Reads, occupant: PastOccupant) {
     dhcp: isLease,
     discovered: image.discovered === true,
     ...(image.kept === true && { kept: true }),
+    ...(image.mentioned_as === 'gateway' && { former_gateway: true }),
     expires_at: isLease ? leaseExpiryOf(reads, id) : endsAt && wholeSeconds(endsAt),
   }
 }
