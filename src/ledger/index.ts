@@ -25,7 +25,6 @@ export * from './core/claims/holder.js'
 export type { HolderFilter, HolderPageRequest } from './core/claims/holder-index.js'
 export { checkHolder } from './core/claims/holders.js'
 export {
-  isFormerGateway,
   isKept,
   KEPT_PER_NETWORK_MAX,
   keeperOf,

@@ -117,6 +117,7 @@ export function keepFormerGateway(claims: ModelClaims, former: Network, heir: Ne
     details: null,
     discovered: false,
     isKept: true,
-    mentionedAs: 'gateway',
+    mentionedAs: 'address',
+    isFormerGateway: true,
   })
 }

@@ -1,7 +1,6 @@
 // Tells a client that a full network or range has import reservations, and which of them to cancel first.
 // These are fields, because programs match the message of the refusal.
 import {
-  isFormerGateway,
   keptSpans,
   keptSpanText,
   networkRange,
@@ -14,7 +13,7 @@ import type { ErrorFields } from '../answer/api-error.js'
 
 /** @param reads limited to what the caller may see */
 export function keptFields(refusal: Refusal, reads: Reads): ErrorFields {
-  const kept = keptInTheWay(refusal, reads).filter(one => !isFormerGateway(one))
+  const kept = keptInTheWay(refusal, reads).filter(one => !one.isFormerGateway)
   const vrf = kept[0] && reads.vrf(kept[0].vrfId)
   if (!vrf) return {}
   // A single address is probably a device's, so it is suggested only if there is nothing else.

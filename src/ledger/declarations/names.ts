@@ -78,7 +78,7 @@ export const reservationStatuses = new NameCodes('status of a reservation', [
   'cancelled',
 ])
 
-export const mentionKinds = new NameCodes('kind of mention', ['address', 'range', 'gateway'])
+export const mentionKinds = new NameCodes('kind of mention', ['address', 'range'])
 
 export const alertKinds = new NameCodes('kind of alert', [
   'utilization',

@@ -265,7 +265,7 @@ export function activeReservationFromRow(raw: ActiveReservationRow): Reservation
     ...(raw[14] >= KEPT.unknown && { isKept: true }),
     ...(raw[14] === KEPT.address && { mentionedAs: 'address' }),
     ...(raw[14] === KEPT.range && { mentionedAs: 'range' }),
-    ...(raw[14] === KEPT.gateway && { mentionedAs: 'gateway' }),
+    ...(raw[14] === KEPT.gateway && { mentionedAs: 'address', isFormerGateway: true }),
     ...(raw[15] !== null && { sourceId: raw[15] }),
     ...(raw[16] !== null && { missingSinceMs: raw[16] }),
     ...(raw[17] !== null && { isCloud: true }),
@@ -304,7 +304,7 @@ function activeToRaw(reservation: Reservation): ActiveReservationRow {
     prefixLength,
     details,
     reservation.isKept
-      ? KEPT[reservation.mentionedAs ?? 'unknown']
+      ? KEPT[reservation.isFormerGateway ? 'gateway' : (reservation.mentionedAs ?? 'unknown')]
       : Number(reservation.discovered),
     reservation.sourceId ?? null,
     reservation.missingSinceMs ?? null,

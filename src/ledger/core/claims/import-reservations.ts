@@ -16,12 +16,10 @@ export const KEPT_PER_NETWORK_MAX = 3000
 
 type KeptFacts = Pick<Reservation, 'holder' | 'reason' | 'discovered'> & {
   readonly mentionedAs?: MentionedAs | undefined
+  readonly isFormerGateway?: boolean | undefined
 }
 
 export const isKept = (reservation: Reservation): boolean => reservation.isKept === true
-
-export const isFormerGateway = (reservation: Reservation): boolean =>
-  reservation.mentionedAs === 'gateway'
 
 /** The holder of the addresses that this import keeps. No username has a blank. */
 export const keeperOf = (importUid: string): string => `import ${importUid}`
@@ -67,19 +65,25 @@ export function keep(
   context: CommandContext,
   node: NetworkNode,
   address: bigint,
-  { holder, reason, discovered, mentionedAs }: KeptFacts,
+  { holder, reason, discovered, mentionedAs, isFormerGateway }: KeptFacts,
 ): Reservation | Refused | null {
   if (!isFreeForHost(node, address)) return null
   const { network } = node
-  const isImported = !discovered && mentionedAs !== 'gateway'
+  const isImported = !discovered && !isFormerGateway
   if (isImported && node.reservations >= KEPT_PER_NETWORK_MAX) {
     const why = `has ${KEPT_PER_NETWORK_MAX} reservations, so no more addresses are kept there`
     return invalid('network', formatCidr(network), why)
   }
   const { vrfId, family } = network
   const cidr = { family, first: address, prefixLength: addressBits(family) }
-  const kind = discovered ? { discovered } : { isKept: true, ...(mentionedAs && { mentionedAs }) }
-  const uid = mentionedAs === 'gateway' ? uidFromNextId(context) : uidFromHistory(context)
+  const kind = discovered
+    ? { discovered }
+    : {
+        isKept: true,
+        ...(mentionedAs && { mentionedAs }),
+        ...(isFormerGateway && { isFormerGateway }),
+      }
+  const uid = isFormerGateway ? uidFromNextId(context) : uidFromHistory(context)
   const facts = { uid, reason, expiresMs: null, ...kind }
   const origin = { actor: holder, clientAddress: null, userAgent: null }
   return reserve(context, { node, vrfId, cidr }, facts, origin)

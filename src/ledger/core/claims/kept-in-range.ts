@@ -44,7 +44,7 @@ export function splitKept(
   const isSingle = ({ first, holder, mentionedAs }: Reservation): boolean =>
     mentionedAs === undefined
       ? holders.get(first - 1n) !== holder && holders.get(first + 1n) !== holder
-      : mentionedAs !== 'range'
+      : mentionedAs === 'address'
   const inside = nearby.filter(one => isIn(range, one))
   return { staying: inside.filter(isSingle), ending: inside.filter(one => !isSingle(one)) }
 }

@@ -14,7 +14,12 @@ import { marksOf, type SourceMarks } from './source-marks.js'
 
 /** The client-supplied fields. */
 export type ReservationFacts = Pick<Reservation, 'uid' | 'reason' | 'expiresMs'> &
-  Partial<Pick<Reservation, 'details' | 'discovered' | 'isKept' | 'mentionedAs' | 'isCloud'>> &
+  Partial<
+    Pick<
+      Reservation,
+      'details' | 'discovered' | 'isKept' | 'mentionedAs' | 'isCloud' | 'isFormerGateway'
+    >
+  > &
   SourceMarks
 
 /** A reservation's final status, with the allocation or network it was converted to, or why it was cancelled. */
@@ -40,6 +45,7 @@ export function reserve(
     isKept,
     mentionedAs,
     isCloud,
+    isFormerGateway,
     ...marks
   }: ReservationFacts,
   holder: Origin = context.origin,
@@ -72,6 +78,7 @@ export function reserve(
     ...(mentionedAs && { mentionedAs }),
     ...marksOf(marks),
     ...(isCloud && { isCloud }),
+    ...(isFormerGateway && { isFormerGateway }),
   }
   rows.insertReservation(reservation)
   context.state.holdings.reservationChanged(null, reservation)

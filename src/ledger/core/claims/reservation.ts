@@ -27,7 +27,7 @@ import { sourceMarks } from './source-marks.js'
 
 export type ReservationStatus = NameOf<typeof reservationStatuses>
 
-/** Whether an imported file mentions an address on its own or as part of a range, or a network had it as its gateway. */
+/** Whether an imported file mentions an address on its own, or as part of a range. */
 export type MentionedAs = NameOf<typeof mentionKinds>
 
 /** What the allocation gets when the reservation is allocated. */
@@ -104,5 +104,7 @@ export const Reservation = record({
   ...sourceMarks,
   /** The address is one that a cloud keeps for itself, so the reservation ends with its network. Absent unless true. */
   isCloud: optional(historyAs('cloud', flag)),
+  /** Only with `isKept`: the address was its network's gateway. Absent unless true. */
+  isFormerGateway: optional(historyAs('former_gateway', flag)),
 })
 export type Reservation = RecordOf<typeof Reservation>

@@ -28,7 +28,8 @@ export function keepFormerGateway(context: CommandContext, former: Network, heir
   keep(context, node, gateway, {
     holder: HOLDER,
     reason,
-    mentionedAs: 'gateway',
+    mentionedAs: 'address',
+    isFormerGateway: true,
     discovered: false,
   })
 }

@@ -9,11 +9,7 @@ import { rangeInTheWay } from '../../core/claims/range-places.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import { reservationsAt } from '../../core/claims/reservation-placement.js'
 import { reservationText } from '../../core/claims/reservation-text.js'
-import {
-  type SourceMarks,
-  warnOfEndedOwnership,
-  withoutMarks,
-} from '../../core/claims/source-marks.js'
+import { withoutMarks } from '../../core/claims/source-marks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
 import type { NameUse } from '../../core/dns/name-rule.js'
@@ -22,13 +18,7 @@ import type { Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import type { ClaimStretch } from '../../core/ports.js'
 import { READS_MAX, readsSpent, spendReads } from '../../core/read-budget.js'
-import type { Reference } from '../../core/references/lookup.js'
-import { warnOfReferencesLeft } from '../../core/references/reference-warnings.js'
-import {
-  CARRY_VERSION,
-  PROMISE_VERSION,
-  REFERENCE_VERSION,
-} from '../../declarations/command-versions.js'
+import { CARRY_VERSION, PROMISE_VERSION } from '../../declarations/command-versions.js'
 import { CHANGES_PER_REVISION, COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
@@ -42,27 +32,24 @@ import {
   carryChangeCount,
   planCarry,
   shiftsOf,
-  warnOfCarry,
   withoutShrinkingGrants,
 } from './carry/carry.js'
 import type { CarriedKind } from './carry/zones-and-grants.js'
 import { checkChildrenMayRegroup, checkClaimsMayMeet } from './holder-clashes.js'
 import { impactOf } from './impact/impact.js'
-import { nameChanges } from './impact/names.js'
 import { effectsOf, type Prepared } from './network-effects.js'
 import { enclosingBlockStateOf } from './networks.js'
 import {
   checkBlocksEmpty,
   distribute,
-  leavesVrf,
   losingGateways,
   mayReserve,
   mustMove,
-  type Reshaping,
   type TargetNetwork,
   type TargetPlan,
 } from './reshape-contents.js'
-import { placeScope, warnOfNewMask } from './reshape-scopes.js'
+import { placeScope } from './reshape-scopes.js'
+import { warnOfEndedOwnerships, warnOfReshaping } from './reshape-warnings.js'
 import { writeReshaping } from './reshape-writes.js'
 
 /**
@@ -114,53 +101,6 @@ export function prepareReshaping(
     impact: () => impactOf(context, reshaping),
     write: () => answerWith(writeReshaping(context, reshaping)),
   }
-}
-
-function warnOfReshaping(context: CommandContext, reshaping: Reshaping): void {
-  const { sources, plans, carry } = reshaping
-  const [before, after] = [sources.map(node => node.network), plans.map(plan => plan.target)]
-  warnOfNewMask(context, before, after)
-  for (const former of losingGateways(sources, plans)) {
-    const ip = formatAddress(former.family, gatewayOf(former) ?? 0n)
-    context.warn({ code: 'gateway-merged-away', cidr: formatCidr(former), ip })
-  }
-  const takesInOthers = () =>
-    sources.length > plans.length ||
-    Object.values(effectsOf(context, before, plans).adopted).some(count => count > 0)
-  warnOfCarry(context, carry, carry.grants.follows && takesInOthers())
-  if (!leavesVrf(reshaping)) return
-  const { count, first } = nameChanges(context, reshaping).vanish
-  if (first[0] !== undefined) context.warn({ code: 'names-vanish', count, name: first[0].name })
-  if (context.version >= REFERENCE_VERSION) warnOfReferencesInOldVrf(context, reshaping)
-}
-
-/** Addresses lose their import source only if they leave the VRF. Each import source is named once. */
-function warnOfEndedOwnerships(context: CommandContext, reshaping: Reshaping): void {
-  const warned = new Set<number | undefined>([undefined])
-  const warnOnce = <Entry extends SourceMarks>(entry: Entry, textOf: (entry: Entry) => string) => {
-    if (!warned.has(entry.sourceId)) warnOfEndedOwnership(context, entry, textOf(entry))
-    warned.add(entry.sourceId)
-  }
-  for (const { network } of reshaping.sources) warnOnce(network, formatCidr)
-  if (!leavesVrf(reshaping)) return
-  for (const { claims, reservations } of reshaping.plans) {
-    for (const claim of claims) if (claim.status === 'allocated') warnOnce(claim, claimText)
-    for (const reservation of reservations) warnOnce(reservation, reservationText)
-  }
-}
-
-function warnOfReferencesInOldVrf(
-  context: CommandContext,
-  { sources, plans, carry }: Reshaping,
-): void {
-  const movedZoneIds = new Set(carried(carry.zones).map(({ after }) => after.id))
-  const movedNetworkIds = new Set(sources.map(({ network }) => network.id))
-  const stays = (reference: Reference): boolean => {
-    if (reference.kind === 'record') return !movedZoneIds.has(reference.record.zoneId)
-    return reference.kind === 'scope' || !movedNetworkIds.has(reference.host.networkId)
-  }
-  for (const claim of plans.flatMap(({ claims }) => claims))
-    if (claim.status === 'allocated') warnOfReferencesLeft(context, claim, stays)
 }
 
 /** Gives each target its contents. */

@@ -2,6 +2,7 @@
 import type { AllocationFacts } from '../../core/allocation-facts.js'
 import { type AnyCommandOf, byValue, command, since } from '../../declarations/command.js'
 import {
+  FORMER_GATEWAY_VERSION,
   HOLDER_VERSION,
   KEPT_VERSION,
   MENTION_ORIGIN_VERSION,
@@ -11,6 +12,7 @@ import {
   count,
   customFieldChanges,
   field,
+  flag,
   maybe,
   number,
   oneOf,
@@ -75,6 +77,8 @@ export const reservationCommands = {
     keptBy: since(KEPT_VERSION, optional(text)),
     /** Only with `keptBy`. */
     mentionedAs: since(MENTION_ORIGIN_VERSION, optional(oneOf(mentionKinds))),
+    /** Only with `keptBy`. */
+    isFormerGateway: since(FORMER_GATEWAY_VERSION, optional(flag)),
   }).asStep(3),
   /** Cancels an address's reservation. Allowed for its holder and admins. */
   'reservation.drop': command(78, 7, 'release', {

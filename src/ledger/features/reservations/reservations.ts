@@ -72,9 +72,9 @@ export function addReservation(
   if (isFailure(address)) return address
   const refused = checkFacts(command) ?? checkAddressInNetwork(context, network, address)
   if (refused !== null) return refused
-  const { keptBy: holder, reason, mentionedAs } = command
+  const { keptBy: holder, reason, mentionedAs, isFormerGateway } = command
   if (holder === undefined) return reserveAt(context, siteOf(network.vrfId, address), command)
-  const facts = { holder, reason, mentionedAs, discovered: false }
+  const facts = { holder, reason, mentionedAs, isFormerGateway, discovered: false }
   const reservation = keep(context, node, address.value, facts)
   if (reservation === null) return done()
   return isFailure(reservation) ? reservation : answer({ type: 'reservation', reservation })

@@ -211,6 +211,7 @@ function undoReservation(change: NetChange, context: UndoContext): readonly Undo
       ...fields,
       keptBy: String(holder),
       ...(mentionedAs && { mentionedAs }),
+      ...(image.former_gateway === true && { isFormerGateway: true }),
     } as const
     return [{ command, frees: false }]
   }

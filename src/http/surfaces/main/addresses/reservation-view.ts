@@ -5,7 +5,6 @@ import {
   type Command,
   formatAddress,
   formatCidr,
-  isFormerGateway,
   isSingleAddress,
   type ReservationChanges,
   type Reservation as Row,
@@ -61,7 +60,7 @@ export const Reservation = view<Row, Reads>('Reservation', {
   kept: [TakenAddress.properties.kept, ({ isKept }) => isKept],
   former_gateway: [
     TakenAddress.properties.former_gateway,
-    reservation => isFormerGateway(reservation) || undefined,
+    ({ isFormerGateway }) => isFormerGateway,
   ],
   revision: [
     Type.Integer({ description: 'Log index of its last change.' }),

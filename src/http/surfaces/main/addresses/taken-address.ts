@@ -8,7 +8,6 @@ import {
   DECLINED,
   formatAddress,
   isDhcpLease,
-  isFormerGateway,
   isKept,
   type Network,
   type Reservation,
@@ -82,7 +81,7 @@ export function presentTakenWithSource(occupant: Occupant, reads: Reads) {
 export function keptMarks(reservation: Reservation): { kept?: true; former_gateway?: true } {
   return {
     ...(isKept(reservation) && { kept: true }),
-    ...(isFormerGateway(reservation) && { former_gateway: true }),
+    ...(reservation.isFormerGateway && { former_gateway: true }),
   }
 }
 

@@ -80,7 +80,7 @@ export function presentHolder(reads: Reads, occupant: PastOccupant) {
     dhcp: isLease,
     discovered: image.discovered === true,
     ...(image.kept === true && { kept: true }),
-    ...(image.mentioned_as === 'gateway' && { former_gateway: true }),
+    ...(image.former_gateway === true && { former_gateway: true }),
     expires_at: isLease ? leaseExpiryOf(reads, id) : endsAt && wholeSeconds(endsAt),
   }
 }

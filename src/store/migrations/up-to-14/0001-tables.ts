@@ -1,6 +1,6 @@
 // Schema 1. Codes: kind 0 address, 1 run (a range of addresses), 2 block; status 0 allocated, 1 released, 2 expired.
 // Addresses are 16 bytes, big-endian, so that byte order is address order. Times are ms since 1970.
-import { APPLICATION_ID } from '../open.js'
+import { APPLICATION_ID } from '../../open.js'
 
 /** Columns shared by `claims` and `past_allocations`. */
 const allocationColumns = `
