@@ -116,6 +116,14 @@ export async function resolveAllocationId(
   if (others.length > 0) throw new RefusedError(409, await ambiguousMessage(client, text, found))
   if (!matchesSpec(allocation, { ip, end, length }))
     throw new RefusedError(409, partialMatchMessage(text, allocation, verb))
+  // Whoever types one address does not expect others to be freed with it.
+  const namesOneAddress = end === undefined && length === undefined
+  if (
+    verb === 'released' &&
+    namesOneAddress &&
+    (allocation.end_ip ?? allocation.ip) !== allocation.ip
+  )
+    throw new RefusedError(409, partialMatchMessage(text, allocation, verb))
   return allocation.id
 }
 
@@ -268,10 +276,10 @@ function normalized(address: string): string {
 
 function partialMatchMessage(
   text: string,
-  { id, ip, end_ip }: Api.Allocation,
+  { id, ip, end_ip, allocated_cidr }: Api.Allocation,
   verb: string,
 ): string {
-  return `${text} is a part of ${id}, ${ip}-${end_ip}, which is ${verb} as a whole: name ${id} or ${ip}`
+  return `${text} is a part of ${id}, ${ip}-${end_ip}, which is ${verb} as a whole: name ${id} or ${allocated_cidr ?? `${ip}-${end_ip}`}`
 }
 
 async function ambiguousMessage(

@@ -362,11 +362,21 @@ export class ModelClaims {
     const former = displaced(this.now, found, after)
     if (former) this.warnings.push(warningOf('address-handed-over', textOf(found), former))
     if (after.details?.mac !== found.details?.mac) this.checkMacNotShared(after)
+    if (former && !command.force)
+      refuse({
+        code: 'address-promised',
+        ip: textOf(found),
+        mac: former.mac,
+        until: new Date(former.untilMs).toISOString(),
+      })
     return this.put(edited(this.now, found, after))
   }
 
-  release(command: Of<'allocation.release'>): Allocation {
+  release(command: Of<'allocation.release'>, isMoving = false): Allocation {
     const found = this.findLive(command)
+    const { holders = [] } = found
+    if (holders.length > 1 && !command.force && !isMoving)
+      refuse({ code: 'address-has-holders', ip: textOf(found), holders })
     const inside = this.space
       .children(this.findHome(found.networkId))
       .filter(child => contains(found, rangeOf(child)))

@@ -1,5 +1,11 @@
 // A host gets another address. Part of the slow reference model that the ledger is compared with.
-import { type Allocation, type Command, dhcpOf, formatAddress } from '../../src/ledger/index.js'
+import {
+  type Allocation,
+  type Command,
+  dhcpOf,
+  formatAddress,
+  parseAddress,
+} from '../../src/ledger/index.js'
 import { tagValue } from '../../src/lib/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { noDetails } from './model-details.js'
@@ -7,7 +13,7 @@ import { textOf } from './model-holders.js'
 import { checkNamesApart } from './model-names.js'
 import { allocated, networkFor } from './model-placement.js'
 import { refuse } from './model-refused.js'
-import { isInside, isLive } from './model-space.js'
+import { type Cell, isInside, isLive, single } from './model-space.js'
 import { allocate, release } from './world.js'
 
 /** As a user would do it: allocate for the same MAC, release the old address, and copy the rest. */
@@ -30,9 +36,11 @@ export function moved(claims: ModelClaims, command: Command<'allocation.move'>):
 
   const goBack = claims.save()
   const earlierCount = claims.warnings.length
+  const [cell] = ip === null ? [] : space.cells(network, single(parseAddress(ip)?.value ?? 0n))
   const { allocation: made } = allocated(claims, request) as { allocation: Allocation }
   const others = space.allocations.filter(one => isLive(one) && one.networkId === network.id)
   try {
+    if (cell !== undefined && !command.force) checkUnclaimed(cell, textOf(made))
     checkNamesApart([...others.filter(({ id }) => id !== old.id), old])
   } catch (error) {
     goBack()
@@ -47,7 +55,7 @@ export function moved(claims: ModelClaims, command: Command<'allocation.move'>):
   const tags = tagsAfterMove(claims, old, made)
   const details = old.details ?? noDetails(null)
   claims.put({ ...old, details: { ...details, movedTo: pointerTo(made) } })
-  claims.release(release(old.id))
+  claims.release(release(old.id), true)
   claims.warnings.push(...ofArrival.filter(warning => !isOfChoice(warning)))
   const { promises: _, promisesAtMs: __, ...kept } = details
   const { promises, promisesAtMs = 0 } = made.details ?? {}
@@ -62,6 +70,12 @@ export function moved(claims: ModelClaims, command: Command<'allocation.move'>):
       movedFrom: pointerTo(old),
     },
   })
+}
+
+function checkUnclaimed({ gateway, reservation }: Cell, ip: string): void {
+  if (reservation !== null && !reservation.discovered && !reservation.isKept)
+    refuse({ code: 'address-reserved', ip, holder: reservation.holder })
+  if (gateway) refuse({ code: 'address-is-gateway', ip })
 }
 
 function tagsAfterMove(claims: ModelClaims, old: Allocation, made: Allocation): readonly string[] {

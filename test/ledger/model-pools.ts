@@ -15,6 +15,7 @@ import {
 import type { ModelClaims } from './model-claims.js'
 import { edited } from './model-edits.js'
 import { rangeInTheWay } from './model-holders.js'
+import { passHolds } from './model-holds.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { giveWay, keptIn, reservedFirmly } from './model-kept.js'
 import { warnIfReferenced } from './model-placement.js'
@@ -104,6 +105,7 @@ export class ModelPools {
     if (reservations > 0 && !isMore) {
       refuse({ code: 'network-in-use', id: network.id, allocations: 0, reservations })
     }
+    if (!isMore) passHolds(this.claims, network)
     for (const block of blocks) {
       const released = { status: 'released', releasedMs: this.now.timeMs } as const
       this.claims.put({ ...block, ...released, revision: this.now.revision })

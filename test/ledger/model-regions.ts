@@ -1,5 +1,6 @@
 // Regions. A region is a 10.X.Y.0/24 network; X identifies its country. Part of the slow reference model that the
 // ledger is compared with. The tests send only valid names and owners.
+
 import {
   type Command,
   formatCidr,
@@ -14,6 +15,7 @@ import { checkUnused, type ModelClaims } from './model-claims.js'
 import type { ModelCountries } from './model-countries.js'
 import { noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
+import { passHolds } from './model-holds.js'
 import { hostsIn, type ModelHosts } from './model-hosts.js'
 import { giveWay, keptIn, reservedFirmly } from './model-kept.js'
 import { type Now, refuse } from './model-refused.js'
@@ -83,6 +85,7 @@ export class ModelRegions {
     const reserved = reservedFirmly(space, network)
     if (cascade) checkUnused(id, blocks, 0, 0)
     else checkUnused(id, hosts.length + blocks, reserved.length, space.rangesIn(network).length)
+    if (!cascade) passHolds(this.claims, network)
     for (const host of hosts) {
       // The reason, if any, is recorded in each released host's details.
       const told = { ...(host.details ?? noDetails(null)), releaseReason: reason }

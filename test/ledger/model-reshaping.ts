@@ -1,5 +1,6 @@
 // Resizing, splitting, merging and moving networks: the `sources` are taken out of the list of networks, and the `targets`
 // put in. Part of the slow reference model that the ledger is compared with. The tests make no link-local gateways.
+
 import {
   type Allocation,
   addressBits,
@@ -30,6 +31,7 @@ import {
   reserver,
   textOf,
 } from './model-holders.js'
+import { passHolds } from './model-holds.js'
 import { giveWay, isKept, keepFormerGateway, keptIn, passOn, reservedFirmly } from './model-kept.js'
 import { checkNamesApart } from './model-names.js'
 import { refuse, unlessRefused } from './model-refused.js'
@@ -151,6 +153,9 @@ export class ModelReshaping {
     // Kept addresses never block a deletion: if the rest cannot be handed over, they go to the parent alone.
     const handedOver = heir && unlessRefused(() => this.handOver(network, heir))
     if (handedOver) return handedOver
+    if (!toParent) passHolds(this.claims, network)
+    else if (!unlessRefused(() => [passHolds(this.claims, network)]))
+      return this.handOver(network, parent)
     space.networks = space.networks.filter(other => other !== network)
     for (const one of kept) passOn(this.claims, one, heir)
     return { type: 'none' }

@@ -5,6 +5,7 @@ import { allocationRefusals } from '../../src/http/refusals/allocation-refusals.
 import { catalogueRefusals } from '../../src/http/refusals/catalogue-refusals.js'
 import { deletionRefusals } from '../../src/http/refusals/deletion-refusals.js'
 import { dhcpRefusals } from '../../src/http/refusals/dhcp-refusals.js'
+import { endingRefusals } from '../../src/http/refusals/ending-refusals.js'
 import { grantRefusals } from '../../src/http/refusals/grant-refusals.js'
 import { holderRefusals } from '../../src/http/refusals/holder-refusals.js'
 import { identityRefusals } from '../../src/http/refusals/identity-refusals.js'
@@ -144,6 +145,7 @@ export const topics: readonly Topic[] = [
         'Even if there are enough free addresses, they may be too fragmented for a run of consecutive addresses or an aligned block. If ranges have free addresses, `/api/v1` adds a sentence about them, and their number as `free_in_ranges`.',
     },
   },
+  { title: 'Addresses that are still in use', refusals: endingRefusals, words: {} },
   { title: 'Holders', refusals: holderRefusals, words: {} },
   { title: 'DNS zones and records', refusals: zoneRefusals },
   {

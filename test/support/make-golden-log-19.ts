@@ -12,6 +12,7 @@ import { deletions } from './golden-chapters/deletions.js'
 import { dhcp } from './golden-chapters/dhcp.js'
 import { dnsUpdates } from './golden-chapters/dns-updates.js'
 import { dualStackHosts } from './golden-chapters/dual-stack.js'
+import { endings } from './golden-chapters/endings.js'
 import { forcedDeletions } from './golden-chapters/forced-deletions.js'
 import { fullOutsideRanges } from './golden-chapters/full-outside-ranges.js'
 import { grantEnds } from './golden-chapters/grant-ends.js'
@@ -137,6 +138,7 @@ function record(): readonly ApplyEntry[] {
   nameOwners(script)
   grantEnds(script)
   poolContents(script)
+  endings(script)
   return script.entries
 }
 

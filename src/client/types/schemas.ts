@@ -244,6 +244,7 @@ export type AllocationPatch = {
   readonly assigned_to?: string | null | undefined
   readonly custom_fields?: { readonly [name: string]: string | number | boolean | null } | undefined
   readonly shared?: boolean | undefined
+  readonly force?: boolean | undefined
 }
 
 export type Attention = {
@@ -1557,6 +1558,7 @@ export type HostMove = {
   readonly vrf?: string | undefined
   readonly network_id?: string | undefined
   readonly range_id?: string | undefined
+  readonly force?: boolean | undefined
 }
 
 export type HostPeriod = {
@@ -2418,6 +2420,7 @@ export type MoveStep = {
   readonly vrf?: string | undefined
   readonly network_id?: string | undefined
   readonly range_id?: string | undefined
+  readonly force?: boolean | undefined
 }
 
 export type NameSets = {
@@ -4426,6 +4429,7 @@ export type UpdateStep = {
   readonly assigned_to?: string | null | undefined
   readonly custom_fields?: { readonly [name: string]: string | number | boolean | null } | undefined
   readonly shared?: boolean | undefined
+  readonly force?: boolean | undefined
 }
 
 export type User = {

@@ -7,6 +7,7 @@ import { allocationRefusals } from './allocation-refusals.js'
 import { catalogueRefusals } from './catalogue-refusals.js'
 import { deletionRefusals } from './deletion-refusals.js'
 import { dhcpRefusals } from './dhcp-refusals.js'
+import { endingRefusals } from './ending-refusals.js'
 import { grantRefusals } from './grant-refusals.js'
 import { holderRefusals } from './holder-refusals.js'
 import { identityRefusals } from './identity-refusals.js'
@@ -86,6 +87,7 @@ export const refusals: RefusalTable = {
   ...networkRefusals,
   ...rangeRefusals,
   ...holderRefusals,
+  ...endingRefusals,
   ...zoneRefusals,
   ...deletionRefusals,
   ...dhcpRefusals,

@@ -84,8 +84,8 @@ export class CommandContext {
    * True while custom fields are being restored to former values, which may predate the fields' current definitions.
    */
   isReverting = false
-  /** True in a transaction that undoes an earlier revision. */
-  isUndo = false
+  /** The revision that the running transaction undoes, if any. */
+  undoes: number | null = null
   /** Set in an undo: whether the grant is part of the state to which the undo returns, and so must not be cut. */
   isSparedByUndo: ((grant: Grant) => boolean) | null = null
   /** Cache of earlier entries: revision → allocation id → its last Change in that entry. */
@@ -159,6 +159,10 @@ export class CommandContext {
    */
   get standingMs(): number | null {
     return this.version >= PROMISE_VERSION ? this.timeMs : null
+  }
+
+  get isUndo(): boolean {
+    return this.undoes !== null
   }
 
   /** Who changes are attributed to in history. */

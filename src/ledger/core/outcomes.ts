@@ -21,6 +21,7 @@ import type { SightingsResult } from '../features/sightings/commands.js'
 import type { SourceRefusal } from '../features/sources/outcomes.js'
 import type { GrantRefusal } from './access/grant-refusals.js'
 import type { ChoiceRefusal } from './choice/terms.js'
+import type { EndingRefusal } from './claims/ending.js'
 import type { HolderRefusal, HoldersResult } from './claims/holder.js'
 import type {
   Allocation,
@@ -47,6 +48,7 @@ export type Refusal =
   | RangeRefusal
   | ChoiceRefusal
   | HolderRefusal
+  | EndingRefusal
   | ZoneRefusal
   | UpdateRefusal
   | DhcpRefusal

@@ -33,17 +33,19 @@ const PRUNE_WITHOUT_LIMITS = 13
 const REMOVE_FORCED = 19
 /** `member.add` of a node at the same address as the one that it replaces. */
 const ADD_IN_PLACE = 171
-/** `allocation.create` and `allocation.release` with `force`. */
-const [CREATE_FORCED, RELEASE_FORCED] = [270, 271]
+/** `allocation.create`, `allocation.release` and `allocation.update` with `force`. */
+const [CREATE_FORCED, RELEASE_FORCED, UPDATE_FORCED] = [270, 271, 269]
 
 const types = new Map<number, Command['type']>(
   Object.entries(commandTable).map(([type, { code }]) => [code, type as Command['type']]),
 )
   .set(CREATE_FORCED, 'allocation.create')
   .set(RELEASE_FORCED, 'allocation.release')
+  .set(UPDATE_FORCED, 'allocation.update')
 
 function withForce<C extends Command>(code: number, command: C): C {
-  return code === CREATE_FORCED || code === RELEASE_FORCED ? { ...command, force: true } : command
+  const isForced = code === CREATE_FORCED || code === RELEASE_FORCED || code === UPDATE_FORCED
+  return isForced ? { ...command, force: true } : command
 }
 
 /** Which addresses an allocation asks for: a count, one IP, a prefix length or a range. */
@@ -87,7 +89,14 @@ export function encodeCommand(command: Command): unknown[] {
       return [command.forced === true ? REMOVE_FORCED : code, command.nodeId]
     case 'allocation.update': {
       const [basicFields, facts] = allocationUpdate.pack(command.set)
-      return [code, command.id, command.ifRevision, basicFields, ...(facts === null ? [] : [facts])]
+      const first = command.force ? UPDATE_FORCED : code
+      return [
+        first,
+        command.id,
+        command.ifRevision,
+        basicFields,
+        ...(facts === null ? [] : [facts]),
+      ]
     }
     case 'allocation.release': {
       const { id, ifRevision, reason, hold, force, holder } = command

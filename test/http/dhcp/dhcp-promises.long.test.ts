@@ -21,7 +21,8 @@ async function start(t: Test) {
 
 t.test('a write carries its warnings, also when it is repeated, and can be sent back', async t => {
   const { admin, path } = await start(t)
-  const change = () => admin(`PATCH ${path}`, { mac_address: SECOND }, { 'idempotency-key': 'k' })
+  const change = () =>
+    admin(`PATCH ${path}`, { mac_address: SECOND, force: true }, { 'idempotency-key': 'k' })
   const { json } = await change()
   t.match(json.warnings, [{ code: 'address-handed-over', message: FIRST, details: { ip: IP } }])
   t.strictSame((await change()).json.warnings, json.warnings)

@@ -4,6 +4,7 @@ import {
   type Cidr,
   type CreateAllocationCommand,
   DEFAULT_VRF_ID,
+  ENDING_VERSION,
   type Family,
   formatAddress,
   formatCidr,
@@ -140,6 +141,7 @@ export const addressGenerators = {
       ...draw.some({ hostname: hostname(draw, draw.text()), ...labels(draw) }),
       ...shared(draw),
     },
+    ...forceToReplace(draw),
   }),
   'allocation.renew': draw => ({ ...draw.target(draw.allocations()), ttlMs: draw.ttlMs() }),
   'allocation.release': draw => ({
@@ -162,6 +164,9 @@ export const addressGenerators = {
     const network = draw.network()
     const place = newerPlace(draw)?.place ?? placeIn(draw, network)
     const target = { ...draw.target(hosts), ip: null, vrf: null, networkId: null, rangeId: null }
+    const claimed = draw.chance(0.2) ? claimedAddress(draw, network) : null
+    if (claimed !== null)
+      return { ...target, networkId: network.id, ip: claimed, ...forceToReplace(draw) }
     if ('rangeId' in place) return { ...target, ...place }
     if ('address' in place)
       return { ...target, ip: place.address, vrf: draw.oneOf(place.vrf, null) }
@@ -342,4 +347,18 @@ function poolOf(draw: Draw) {
 function newReservation(draw: Draw) {
   const details = draw.newer(() => ({ details: reservationDetails(draw) }), 0.5)
   return { uid: draw.uid(), reason: draw.text(), ...details }
+}
+
+function forceToReplace(draw: Draw): { force?: true } {
+  return (draw.reads.cluster()?.commandVersion ?? 1) >= ENDING_VERSION ? force(draw, 0.3) : {}
+}
+
+/** The network's gateway or one of its reserved addresses; null if it has neither. */
+function claimedAddress(draw: Draw, { id }: { readonly id: number }): string | null {
+  const network = draw.reads.network(id)
+  const reserved = draw
+    .reservations()
+    .filter(one => one.networkId === id && one.status === 'active')
+  const value = draw.oneOf(network?.subnet?.gateway ?? null, ...reserved.map(({ first }) => first))
+  return network === null || value === null ? null : formatAddress(network.family, value)
 }

@@ -36,6 +36,7 @@ import { checkNetworkIndex } from './choices.js'
 import { DeviceJudge } from './device-judge.js'
 import { hasPromises } from './dhcp-generators.js'
 import { watchDiscovered } from './discovered-check.js'
+import { watchEndings } from './ending-judge.js'
 import { watchGrants } from './grant-judge.js'
 import { GroupJudge } from './group-judge.js'
 import { HolderJudge } from './holder-checks.js'
@@ -86,6 +87,8 @@ export class Episode {
   readonly vrfs: VrfJudge
   readonly sources: SourceJudge
   readonly impact = new ImpactJudge(this)
+  /** Why the last step ended what it did. */
+  endings: readonly string[] = []
   readonly #holders: HolderJudge
   readonly #groups: GroupJudge
   readonly #twin: Twin
@@ -155,6 +158,7 @@ export class Episode {
     const judgeChanges = this.#watchChanges(step)
     const judgeDiscovered = watchDiscovered(this.reads, step)
     const judgeGrants = watchGrants(this.reads, this.#rows, step)
+    const judgeEndings = watchEndings(this.ledger, step)
     const judgeChoice = this.references.watch(step)
     const impact = preview !== null && 'impact' in preview.said ? preview.said.impact : undefined
     const judgeImpact = this.impact.watch(step, impact)
@@ -166,6 +170,7 @@ export class Episode {
     judgeStep()
     judgeChanges()
     judgeGrants()
+    this.endings = judgeEndings()
     judgeDiscovered(outcome)
     judgeChoice(outcome)
     if (preview !== null) checkPreview(this.ledger, preview, outcome)

@@ -141,6 +141,7 @@ async function runEpisode(
       ...episode.siteNames.events,
       ...episode.vrfs.events,
       ...episode.sources.events,
+      ...episode.endings,
     ]
     tally.meet(events.map(event => `${wish.command.type}: ${event}`))
     tally.count(wish.command.type, outcome)

@@ -35,9 +35,13 @@ function newCommand(name: string): Command {
 export function editCommand(io: ProcessIo): Command {
   const command = withHostOptions(newCommand('edit'))
     .option('--reason <text>', 'reason for the reservation')
+    .option(
+      '--force',
+      'change the MAC address although its DHCP lease is running; use only if that device is gone',
+    )
     .addHelpText('after', "\nAn empty value clears a field: --owner '' or --field rack=")
   withBothOption(command, 'apply to both addresses of a dual-stack host')
-  type Options = HostOptions & Scope & BothOptions & { reason?: string }
+  type Options = HostOptions & Scope & BothOptions & { reason?: string; force?: true }
   return command.action(async (name: string, options: Options) => {
     const { client, output } = contextOf(command, io)
     const reason = textOrNull(options.reason)
@@ -52,10 +56,11 @@ export function editCommand(io: ProcessIo): Command {
     }
     if (reason !== undefined)
       throw new UsageError(`${name} is allocated, and only a reservation has a --reason`)
+    const patch = { ...details, force: options.force }
     const answer =
       'id' in taken
-        ? await updateAllocation(client, taken.id, details)
-        : await updateTogether(client, taken.addresses, details)
+        ? await updateAllocation(client, taken.id, patch)
+        : await updateTogether(client, taken.addresses, patch)
     const rows = [answer].flat()
     const lineOf = (row: Api.Allocation) => `${addressesOf(row)} changed.${fqdnText(row)}`
     await show(output, answer, () => rows.map(lineOf).join('\n'))

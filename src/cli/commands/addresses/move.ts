@@ -29,7 +29,7 @@ import {
   type TargetOptions,
 } from './move-targets.js'
 
-type Options = TargetOptions & BothOptions
+type Options = TargetOptions & BothOptions & { readonly force?: true }
 
 /** `name` is what the user calls the address. */
 type Move = { readonly name: string; readonly host: Api.Allocation; readonly target: Target }
@@ -50,6 +50,7 @@ export function moveCommand(io: ProcessIo): Command {
     )
     .option('--vrf <name>', 'VRF that the hosts are in', once)
     .option('--to-vrf <name>', 'destination VRF (default: the current VRF)', once)
+    .option('--force', "take the new address even if it is the gateway's, or you have reserved it")
     .addHelpText(
       'after',
       '\nExamples:\n  ipam move web-1 10.0.1.5\n  ipam move web-1 web-2 -n 10.0.1.0/24',
@@ -64,7 +65,7 @@ export function moveCommand(io: ProcessIo): Command {
     const targets = await findTargets(client, options)
     const moves = await planMoves({ client, output, io }, names, targets, options)
     await checkMoves(client, moves, options)
-    const rows = await move(client, moves).catch(error => {
+    const rows = await move(client, moves, options).catch(error => {
       throw explained(error, moves)
     })
     const place = options.toVrf === undefined ? '' : ` in VRF ${options.toVrf}`
@@ -180,16 +181,20 @@ async function checkMoves(
 }
 
 /** @returns the new allocations, in the order of the moves @throws RefusedError */
-async function move(client: Client, moves: readonly Move[]): Promise<readonly Api.Allocation[]> {
+async function move(
+  client: Client,
+  moves: readonly Move[],
+  { force }: Options,
+): Promise<readonly Api.Allocation[]> {
   const [only, another] = moves
   if (only !== undefined && another === undefined) {
     const params = { id: only.host.id }
-    const { body } = only.target
+    const body = { ...only.target.body, force }
     return [
       await client.call({ method: 'POST', path: '/api/v1/allocations/{id}/move', params, body }),
     ]
   }
-  const steps = moves.map(({ host, target }) => ({ move: { id: host.id, ...target.body } }))
+  const steps = moves.map(({ host, target }) => ({ move: { id: host.id, ...target.body, force } }))
   const path = '/api/v1/allocations/bulk'
   return (await client.call({ method: 'POST', path, body: { steps } })).allocations
 }

@@ -52,7 +52,7 @@ export function releaseCommand(io: ProcessIo): Command {
     .addOption(
       new Option(
         '--force',
-        'do not hold the address for its DHCP client; use only if that client is gone',
+        'release it for all its holders, and do not hold it for its DHCP client; use only if they are gone',
       ).conflicts('holder'),
     )
   withBothOption(command, 'apply to both addresses of a dual-stack host')

@@ -147,11 +147,11 @@ const shared = Type.Optional(
   Type.Boolean({ description: 'Further holders may join this single address, by its ip.' }),
 )
 
-const force = Type.Optional(
-  Type.Boolean({
-    description:
-      'The device that DHCP gave the address to is gone, so the address is not kept for it; in an unsure scope, no device has the address. Needs the level manage.',
-  }),
+const forceThat = (meaning: string) =>
+  Type.Optional(Type.Boolean({ description: `${meaning} Needs the level manage.` }))
+
+const force = forceThat(
+  'The device that DHCP gave the address to is gone, so the address is not kept for it; in an unsure scope, no device has the address.',
 )
 
 export const NewAllocation = Type.Object(
@@ -208,6 +208,9 @@ export const AllocationPatch = Type.Object(
     tags: Type.Optional(tags),
     ...factInputSchemas,
     shared,
+    force: forceThat(
+      'The DHCP client with the former MAC address is gone, so another device may have the address at once.',
+    ),
   },
   { title: 'AllocationPatch', minProperties: 1, ...noExtraFields },
 )
@@ -237,7 +240,13 @@ const hold = Type.Literal(false, {
 })
 
 export const Release = Type.Object(
-  { revision: Type.Optional(revision), hold: Type.Optional(hold), force },
+  {
+    revision: Type.Optional(revision),
+    hold: Type.Optional(hold),
+    force: forceThat(
+      'Nobody uses the address any more, so it is released for all its holders, and is not kept for a DHCP client.',
+    ),
+  },
   {
     title: 'Release',
     description:
@@ -257,6 +266,9 @@ export const HostMove = Type.Object(
     vrf: Type.Optional({ ...name, description: "Of ip; by default the allocation's own." }),
     network_id: Type.Optional({ ...idSchema('net-123'), description: 'To its next free address.' }),
     range_id: Type.Optional({ ...idSchema('range-7'), description: 'To its next free address.' }),
+    force: forceThat(
+      "The host may take the gateway's address, or one that the caller has reserved.",
+    ),
   },
   { title: 'HostMove', ...noExtraFields },
 )

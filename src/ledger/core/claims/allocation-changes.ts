@@ -18,10 +18,10 @@ import type { Command } from '../commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../decision.js'
 import {
   checkLeaseEdit,
+  displacedPromise,
   editedTags,
   promisesIn,
   usedUntilMs,
-  warnOfHandOver,
   warnOfPromise,
   withExpiry,
   withPromises,
@@ -49,10 +49,12 @@ import {
   withNaming,
 } from './allocation-details.js'
 import { recordAllocationChange } from './allocation-history.js'
+import { checkMayEnd, type EndCause, requireMayEnd } from './ending.js'
 import { claimExpiryMs, noteExpiryChange } from './expiry-shift.js'
 import { warnOfEarlierExpiry } from './expiry-warnings.js'
 import { holdersOf, isShared } from './holder.js'
 import { checkMarking } from './marked-runs.js'
+import { releaseCauseOf } from './release-cause.js'
 import { checkMaySkipHold } from './skip-hold.js'
 
 const HOUR_MS = 3_600_000
@@ -65,19 +67,20 @@ export function updateAllocation(
   command: UpdateAllocationCommand,
 ): Decision {
   const existing = liveAllocation(context, command)
-  return isFailure(existing) ? existing : changeAllocation(context, existing, command.set)
+  return isFailure(existing) ? existing : changeAllocation(context, existing, command.set, command)
 }
 
 /**
  * Applies an edit to an allocation, and returns a refusal without writing anything if the edit is not allowed.
  * @param old must be live
  * @param correctsMac true if the old MAC address was a mistake, so that replacing it is not reported as a conflict
+ * @param force states that the device with the old MAC address is gone
  */
 export function changeAllocation(
   context: CommandContext,
   old: Allocation,
   set: UpdateAllocationCommand['set'],
-  correctsMac = false,
+  { correctsMac, force }: { readonly correctsMac?: true; readonly force?: true } = {},
 ): Decision {
   const tagList = readTags(set.tags ?? old.tags)
   if (isFailure(tagList)) return tagList
@@ -96,13 +99,16 @@ export function changeAllocation(
   const { mac } = parsed.facts
   const hasNewMac = mac !== undefined && mac !== old.details?.mac
   const changesDhcpHost = hasNewMac || changesHostTerms(old, allocation)
-  if (changesDhcpHost) warnOfHandOver(context, old, allocation)
+  const displaced = changesDhcpHost ? displacedPromise(context, old, allocation) : null
+  if (displaced !== null) warnOfPromise(context, 'address-handed-over', old, displaced)
   const withName =
     checkLeaseEdit(old, allocation) ??
     checkSharing(allocation) ??
     checkMarking(context, networkOf(context, old), allocation, old) ??
     checkMayMarkAsScope(context, networkOf(context, old), allocation, old) ??
     checkEditedHost(context, networkOf(context, old), { old, edited: allocation }, set) ??
+    (displaced &&
+      checkMayEnd(context, { promise: displaced, of: old }, force ? 'forced' : 'displaced')) ??
     (set.hostname === undefined ? allocation : withAssignedHostname(context, old, allocation, set))
   if (isFailure(withName)) return withName
   const publication = decideAddressRecord(context, withName, old)
@@ -197,23 +203,29 @@ export function releaseAllocation(
   if (refused !== null) return refused
   const details =
     reason === undefined ? existing.details : releasedDetails(existing.details, reason)
-  return releaseClaim(context, existing, details, keepsHold ? holdHours : 0, command.force)
+  const cause = releaseCauseOf(context, existing, command)
+  return releaseClaim(context, existing, cause, details, keepsHold ? holdHours : 0)
 }
 
-/** Refuses if the claim is a block that contains networks. @param details the details to store on release */
+/**
+ * Refuses if the claim may not end for this cause, or is a block that contains networks.
+ * @param details the details to store on release
+ */
 export function releaseClaim(
   context: CommandContext,
   claim: Allocation,
+  cause: EndCause,
   details = claim.details,
   holdHours = networkOf(context, claim).network.holdHours,
-  isDeviceGone = false,
 ): Decision {
   const inside = claim.kind === 'block' ? childrenIn(networkOf(context, claim), claim) : []
   if (inside.length > 0) {
     const networkIds = inside.slice(0, BLOCK_NETWORKS_SHOWN_MAX).map(child => child.network.id)
     return refuse({ code: 'block-in-use', id: claim.id, networkIds })
   }
-  const allocation = endAllocation(context, claim, 'released', details, holdHours, isDeviceGone)
+  const refused = checkMayEnd(context, { allocation: claim }, cause)
+  if (refused !== null) return refused
+  const allocation = endAllocation(context, claim, cause, details, holdHours)
   const [promise] = promisesIn(context, allocation)
   if (promise !== undefined) warnOfPromise(context, 'held-for-client', allocation, promise)
   warnOfReferencesLeft(context, allocation)
@@ -223,16 +235,17 @@ export function releaseClaim(
 /**
  * Ends a live allocation. Its addresses stay on hold for the network's hold period, or until no DHCP client may still
  * be using them, whichever is later. The network's hold period does not apply to DHCP leases.
- * @param isDeviceGone the caller declared that the device is gone, so promises to DHCP clients are dropped
+ * A forced ending declares that the device is gone, so promises to DHCP clients are dropped.
  */
 export function endAllocation(
   context: CommandContext,
   allocation: Allocation,
-  status: 'released' | 'expired',
+  cause: EndCause,
   details = allocation.details,
   holdHours = networkOf(context, allocation).network.holdHours,
-  isDeviceGone = false,
 ): Allocation {
+  const status = cause === 'due' ? 'expired' : 'released'
+  const isDeviceGone = cause === 'forced'
   const hours = isDhcpLease(allocation) ? 0 : holdHours
   const networkHoldEndMs =
     hours > 0 ? Math.min(context.timeMs + hours * HOUR_MS, TIME_MS_MAX) : null
@@ -253,7 +266,7 @@ export function endAllocation(
       : isDeviceGone
         ? edited
         : withPromisesPreserved(context, allocation, edited)
-  return endClaim(context, allocation, { ...ended, status, heldUntilMs })
+  return endClaim(context, allocation, { ...ended, status, heldUntilMs }, cause)
 }
 
 /** Stores the ended allocation, and frees its addresses unless they are on hold. Networks inside a block remain. */
@@ -261,7 +274,9 @@ export function endClaim(
   context: CommandContext,
   before: Allocation,
   ended: Allocation & { readonly status: 'released' | 'expired' },
+  cause: EndCause,
 ): Allocation {
+  requireMayEnd(context, { allocation: before }, cause)
   const after = { ...ended, releasedMs: context.timeMs, revision: context.revision }
   const isOnHold = after.heldUntilMs !== null
   context.space.endClaim(networkOf(context, before), after, isOnHold)
@@ -270,7 +285,8 @@ export function endClaim(
 }
 
 /** Ends a hold: the address may be handed out again. */
-export function endHold(context: CommandContext, allocation: Allocation): void {
+export function endHold(context: CommandContext, allocation: Allocation, cause: EndCause): void {
+  requireMayEnd(context, { hold: allocation }, cause)
   // If the network was deleted, its holds are already gone from memory and only the row needs updating.
   const node = context.space.nodeOfClaims(allocation.networkId)
   const after = { ...allocation, heldUntilMs: null, revision: context.revision }

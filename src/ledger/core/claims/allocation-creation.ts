@@ -216,7 +216,7 @@ function claimHeldAddress(
 ): Allocation {
   const deviceMacs = deviceAt(held, macsOf(facts))
   const ownPromises = promisesIn(context, held).filter(({ mac }) => deviceMacs.includes(mac))
-  endHold(context, held)
+  endHold(context, held, 'client')
   const created = claimChosenAddresses(context, node, held, facts)
   if (ownPromises.length === 0) return created
   const allocation = withPromises(context, created, ownPromises)

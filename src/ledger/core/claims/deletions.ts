@@ -1,9 +1,11 @@
 // Handles a deleted pool that has more allocations ("claims") than one command may release.
 // The background `sweep` command releases the rest, but readers see them as gone at once.
+
 import { assert } from '../../../lib/index.js'
 import type { CommandContext } from '../command-context.js'
 import type { Allocation, PendingPoolDeletion } from '../entities.js'
 import { replaceAllocation } from './allocation-changes.js'
+import { requireMayEnd } from './ending.js'
 
 /** Leaves the deleted pool's remaining claims to `sweep`. */
 export function deferToSweep(context: CommandContext, deletion: PendingPoolDeletion): void {
@@ -17,6 +19,7 @@ export function endDeletedBlock(
   block: Allocation,
   { timeMs: releasedMs }: PendingPoolDeletion,
 ): void {
+  requireMayEnd(context, { allocation: block }, 'pool-deleted')
   const { revision } = context
   const after = { ...block, status: 'released', releasedMs, heldUntilMs: null, revision } as const
   replaceAllocation(context, 'allocation.released', block, after)

@@ -54,7 +54,7 @@ export function lowestTaken(
 
 export function endKept(context: CommandContext, kept: readonly Reservation[] = []): void {
   for (const reservation of kept)
-    endReservationAsCancelled(context, reservation, 'Its place was needed.')
+    endReservationAsCancelled(context, reservation, 'displaced', 'Its place was needed.')
 }
 
 /**

@@ -1,5 +1,7 @@
 // Finds the network for an address of a VRF. Outside every network that is the VRF's hidden one.
+
 import { type Address, formatAddress } from '../../space/address/address-text.js'
+import type { Family } from '../../space/address/family.js'
 import type { AddressRange } from '../../space/address/range.js'
 import { makeNode, type NetworkNode } from '../../space/networks/network-node.js'
 import { asNetwork } from '../../space/networks/outside-networks.js'
@@ -14,13 +16,22 @@ export function nodeForAddress(
   { vrf: name, outside }: { readonly vrf: string; readonly outside: boolean },
   address: Address,
 ): NetworkNode | Refused {
-  const { space, vrfs, timeMs: createdMs, revision } = context
+  const { space, vrfs } = context
   const { family, value } = address
   const vrfId = vrfs.named(name)?.id
   if (vrfId === undefined) return refuse({ code: 'vrf-not-found', vrf: name })
   const node = nodeAtAddress(space, vrfId, address)
   if (node !== null) return node
   if (!outside) return refuse({ code: 'address-in-no-network', ip: formatAddress(family, value) })
+  return hiddenNode(context, vrfId, family)
+}
+
+/** @returns a stand-in if the hidden network is not there yet */
+export function hiddenNode(
+  { space, timeMs: createdMs, revision }: CommandContext,
+  vrfId: number,
+  family: Family,
+): NetworkNode {
   return (
     space.outside.of(vrfId, family) ??
     makeNode(asNetwork({ id: 0, vrfId, family, createdMs, revision }))

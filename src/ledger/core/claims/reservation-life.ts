@@ -8,6 +8,7 @@ import { type Cidr, isSingleAddress, networkRange } from '../../space/address/ra
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { CommandContext } from '../command-context.js'
 import type { Allocation, Origin } from '../entities.js'
+import { type EndCause, requireMayEnd } from './ending.js'
 import { noteExpiryChange } from './expiry-shift.js'
 import { Reservation } from './reservation.js'
 import { marksOf, type SourceMarks } from './source-marks.js'
@@ -106,7 +107,9 @@ export function endReservation(
   context: CommandContext,
   reservation: Reservation,
   end: ReservationEnding,
+  cause: EndCause,
 ): Reservation {
+  requireMayEnd(context, { reservation }, cause)
   const { timeMs: endedMs, revision } = context
   const after = { ...reservation, ...end, endedMs, revision }
   if (reservation.discovered || reservation.isKept)
@@ -123,14 +126,24 @@ export function converting(
   if (reservation === null) return take()
   freeReserved(context, reservation)
   const allocation = take()
-  endReservation(context, reservation, { status: 'converted', allocationId: allocation.id })
+  endReservation(
+    context,
+    reservation,
+    { status: 'converted', allocationId: allocation.id },
+    'converted',
+  )
   return allocation
 }
 
 /** For a reservation of nobody's whose address turns out to be the router's. */
 export function giveWayToGateway(context: CommandContext, reservation: Reservation): void {
   freeReserved(context, reservation)
-  endReservation(context, reservation, { status: 'cancelled', cancelReason: 'It is the gateway.' })
+  endReservation(
+    context,
+    reservation,
+    { status: 'cancelled', cancelReason: 'It is the gateway.' },
+    'displaced',
+  )
 }
 
 /** The target network's free space must already have the addresses marked as taken. */
@@ -183,8 +196,9 @@ function addressesIn({ rows }: CommandContext, networkId: number, cidr: Cidr): b
 export function endReservationAsCancelled(
   context: CommandContext,
   reservation: Reservation,
+  cause: EndCause,
   cancelReason: string | null,
 ): Reservation {
   freeReserved(context, reservation)
-  return endReservation(context, reservation, { status: 'cancelled', cancelReason })
+  return endReservation(context, reservation, { status: 'cancelled', cancelReason }, cause)
 }

@@ -6,6 +6,7 @@ import type { CommandContext } from '../command-context.js'
 import { answer, type Decision, invalid } from '../decision.js'
 import { claimText } from '../history/images.js'
 import { liveAllocation, releaseAllocation, replaceAllocation } from './allocation-changes.js'
+import { requireMayEnd } from './ending.js'
 import { holdersOf } from './holder.js'
 
 /** The rule of `allocation.release`, and of every other release of a holder's allocation. */
@@ -18,6 +19,7 @@ export function releaseShare(context: CommandContext, command: ReleaseAllocation
     return invalid('holder', holder, `does not hold ${claimText(before)}`)
   const holders = holdersOf(before).filter(other => other !== holder)
   if (holders.length === 0) return releaseAllocation(context, command)
+  requireMayEnd(context, { shares: [holder], of: before }, 'named')
   const after = { ...before, holders, revision: context.revision }
   const allocation = replaceAllocation(context, 'allocation.updated', before, after)
   return answer({ type: 'allocation', allocation })

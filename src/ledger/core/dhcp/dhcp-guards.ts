@@ -176,11 +176,14 @@ export function editedTags(
   return mayHaveIt ? tags : tags.filter(tag => tag !== IMPORTED_TAG)
 }
 
-/** A new MAC is an order to hand the address over. The former device learns of it only when it next asks. */
-export function warnOfHandOver(context: CommandContext, old: Allocation, edited: Allocation): void {
-  if (macsOf(edited).every(mac => hasMac(old, mac))) return
-  const former = promisesIn(context, old).find(({ mac }) => !hasMac(edited, mac))
-  if (former !== undefined) warnOfPromise(context, 'address-handed-over', old, former)
+/** The promise that a new MAC would break. The former device learns of the change only when it next asks. */
+export function displacedPromise(
+  context: CommandContext,
+  old: Allocation,
+  edited: Allocation,
+): DhcpPromise | null {
+  if (macsOf(edited).every(mac => hasMac(old, mac))) return null
+  return promisesIn(context, old).find(({ mac }) => !hasMac(edited, mac)) ?? null
 }
 
 export function warnOfPromise(

@@ -6,12 +6,13 @@ import { NetworkChoice } from '../../core/choice/terms.js'
 import { byValue, command, PLAIN, packedByHand, plain, since } from '../../declarations/command.js'
 import {
   CHOICE_VERSION,
+  ENDING_VERSION,
   HOLDER_REQUEST_VERSION,
   HOLDER_VERSION,
   MODEL_VERSION,
   PROMISE_VERSION,
 } from '../../declarations/command-versions.js'
-import { ids, maybe, number, optional, text, texts } from '../../declarations/field.js'
+import { flag, ids, maybe, number, optional, text, texts } from '../../declarations/field.js'
 import { changes, part, type ValueOf } from '../../declarations/record.js'
 
 export type CreateAllocationCommand = {
@@ -50,6 +51,8 @@ export type UpdateAllocationCommand = {
   readonly id: number
   readonly ifRevision: number | null
   readonly set: ValueOf<typeof set>
+  /** Declares that the device with the old MAC is gone, so another may have the address during its DHCP promise. */
+  readonly force?: true
 }
 
 export type ReleaseAllocationCommand = {
@@ -60,7 +63,7 @@ export type ReleaseAllocationCommand = {
   readonly reason?: string
   /** Skips the network's hold period. Only allowed for the caller who just created the allocation. */
   readonly hold?: false
-  /** Declares that the device is gone, so the address is not held until the end of the device's DHCP promise. */
+  /** Declares that nobody uses the address: it ends for all its holders, and is not held for a DHCP client. */
   readonly force?: true
   /** Ends only this holder's share. The other fields take effect if it is the last holder. */
   readonly holder?: string
@@ -91,6 +94,7 @@ export const allocationCommands = {
   'allocation.update': packedByHand<UpdateAllocationCommand>(8, 1, 'update', {
     ...plain('id', 'ifRevision'),
     set,
+    force: since(ENDING_VERSION, PLAIN),
   }).asStep(7),
   'allocation.release': packedByHand<ReleaseAllocationCommand>(10, 1, 'release', {
     ...plain('id', 'ifRevision'),
@@ -125,6 +129,8 @@ export const allocationCommands = {
     vrf: maybe(text),
     networkId: maybe(number),
     rangeId: maybe(number),
+    /** Lets the host take the gateway's address, or one that the caller has reserved. */
+    force: since(ENDING_VERSION, optional(flag)),
   }).asStep(17),
   /** Transfers the NAT links of the ended allocation `fromId` to this allocation. It is used to undo a move. */
   'allocation.relink': command(291, 18, 'allocate', { id: number, fromId: number }).asStep(18),

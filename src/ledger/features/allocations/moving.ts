@@ -16,6 +16,7 @@ import {
   chooseAddresses,
   chooseNetwork,
 } from '../../core/claims/choose-addresses.js'
+import { checkMayEnd } from '../../core/claims/ending.js'
 import { correctedExpiryMs } from '../../core/claims/expiry-shift.js'
 import { checkHoldersFree } from '../../core/claims/holders.js'
 import { checkNoRangeAround } from '../../core/claims/marked-runs.js'
@@ -47,6 +48,7 @@ import {
   REFERENCE_VERSION,
 } from '../../declarations/command-versions.js'
 import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
+import { isGatewayOnly } from '../../space/networks/gateway.js'
 import { labelValueOf } from '../../space/networks/labels.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import type { CreateAllocationCommand } from './commands.js'
@@ -87,6 +89,7 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
   if (isFailure(mapped)) return mapped
   const publication =
     checkMayEndHold(context, node, held) ??
+    checkMayDisplace(context, command, node, planned, chosen) ??
     checkArrival(context, node, planned) ??
     checkArrivingHost(context, node, planned, old) ??
     decideArrival(context, planned, old)
@@ -98,7 +101,7 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
   const tags = decideTags(context, old, node, claimText(planned))
   const ttlMs = old.expiresMs === null ? null : correctedExpiryMs(context, old) - context.timeMs
   const next = { ...planned, id: context.rows.lastId('allocation') + 1 }
-  releaseClaim(context, old, leftDetails(old, next))
+  releaseClaim(context, old, 'moved', leftDetails(old, next))
   const facts = withNaming(
     { ...old, tags, details: movedDetails(old), ttlMs, former: old },
     publication,
@@ -147,6 +150,21 @@ function checkMovable(context: CommandContext, old: Allocation): Refused | null 
 
 function notMovable(old: Allocation, obstacle: MoveRefusal['obstacle']): Refused {
   return refuse({ code: 'not-movable', ip: claimText(old), obstacle })
+}
+
+/** A reservation or gateway stands for another host than the one that moves. */
+function checkMayDisplace(
+  context: CommandContext,
+  { force }: Move,
+  node: NetworkNode,
+  planned: Allocation,
+  { reservation }: ChosenAddresses,
+): Refused | null {
+  const cause = force ? 'forced' : 'displaced'
+  if (reservation !== undefined) return checkMayEnd(context, { reservation }, cause)
+  return isGatewayOnly(node, planned.first)
+    ? checkMayEnd(context, { gateway: claimText(planned) }, cause)
+    : null
 }
 
 function checkArrival(

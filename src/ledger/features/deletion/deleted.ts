@@ -76,7 +76,9 @@ export function readDeleted(context: CommandContext, revision: number): Deleted 
   const withAction = (wanted: Change['action']): Removal[] =>
     changes.filter(({ action }) => action === wanted)
   const byNetwork = new Map<unknown, Removal[]>()
-  for (const change of changes.filter(one => !isGrantCut(one))) {
+  for (const change of changes.filter(
+    one => !isGrantCut(one) && one.action !== 'allocation.moved',
+  )) {
     const id = change.entity === 'network' ? change.entityId : change.before.network_id
     if (id !== undefined) valueAt(byNetwork, id, []).push(change)
   }
@@ -123,6 +125,9 @@ function isRemoval(
       const canReturn = before?.dhcp === undefined || after?.release_reason === DELETED_WITH_NETWORK
       return networkIds.has(Number(before?.network_id)) && canReturn
     }
+    // A hold that passed to the network around is adopted again.
+    case 'allocation.moved':
+      return networkIds.has(Number(before?.network_id)) && before?.status !== 'allocated'
     case 'number-pool.deleted':
       return before?.kind === 'vlan'
     default:

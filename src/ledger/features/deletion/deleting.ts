@@ -12,6 +12,7 @@ import { type Decision, done } from '../../core/decision.js'
 import { warnOfReferencesLeft } from '../../core/references/reference-warnings.js'
 import { imageOf } from '../../declarations/record.js'
 import { dropNetwork } from '../networks/networks.js'
+import { NO_HOLDS } from '../networks/passing-holds.js'
 import { endNumberClaim } from '../numbers/end-number-claim.js'
 import { deleteNumberPool } from '../numbers/number-pools.js'
 import { writeGrantCuts } from '../teams/grant-cuts.js'
@@ -24,7 +25,8 @@ export function deleteWithContents(context: CommandContext, command: DeletionCom
   if (isFailure(plan)) return plan
   if (command.force) warnOfEndedLeases(context, plan.networks)
   writeGrantCuts(context, plan.grantCuts)
-  for (const { claim, pool } of plan.vlans.own) endNumberClaim(context, claim, pool, context.timeMs)
+  // A site consists of its networks and VLANs, so the request names them.
+  for (const { claim, pool } of plan.vlans.own) endNumberClaim(context, claim, pool, 'named')
   for (const { name } of plan.vlans.pools) {
     const step = { type: 'number-pool.delete', name, ifRevision: null } as const
     const decision = deleteNumberPool(context, step)
@@ -33,7 +35,7 @@ export function deleteWithContents(context: CommandContext, command: DeletionCom
   // The console recognizes a deletion by its newest change, which must therefore be that of a network.
   for (const planned of plan.networks.toReversed()) {
     endContents(context, planned)
-    dropNetwork(context, planned.node)
+    dropNetwork(context, planned.node, NO_HOLDS)
   }
   if (plan.site === null) warnOfHostLabels(context, plan)
   else recordSiteChange(context, [plan.site.value], null)
@@ -47,10 +49,15 @@ export function deleteWithContents(context: CommandContext, command: DeletionCom
 function endContents(context: CommandContext, planned: PlannedNetwork): void {
   for (const before of planned.allocations) {
     const details = releasedDetails(withEndAsPromise(context, before).details, DELETED_WITH_NETWORK)
-    endClaim(context, before, { ...before, details, status: 'released', heldUntilMs: null })
+    endClaim(
+      context,
+      before,
+      { ...before, details, status: 'released', heldUntilMs: null },
+      'with-contents',
+    )
   }
   for (const reservation of planned.reservations)
-    endReservationAsCancelled(context, reservation, DELETED_WITH_NETWORK)
+    endReservationAsCancelled(context, reservation, 'with-contents', DELETED_WITH_NETWORK)
   for (const range of planned.ranges) {
     context.rows.ranges.delete(range.id)
     context.space.ranges.delete(range.id)

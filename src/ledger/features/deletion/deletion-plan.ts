@@ -15,6 +15,7 @@ import { TRANSACTION_ROWS_MAX } from '../../declarations/limits.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { enclosingBlockStateOf, fieldsMissingFromImage } from '../networks/networks.js'
+import { checkHoldMayEnd } from '../networks/passing-holds.js'
 import type { Vlan } from '../networks/vlan-links.js'
 import { cutChangeCount, type GrantCuts, planGrantCuts } from '../teams/grant-cuts.js'
 import type { DeletionCommand } from './commands.js'
@@ -86,6 +87,7 @@ export function planDeletion(
     (needsEmpty ? checkUnused(context, plan) : null) ??
     (command.force ? checkScopesDisabled(networks) : null) ??
     checkNetworks(context, plan, command) ??
+    (needsEmpty ? checkNoHolds(context, plan) : null) ??
     checkHostLabels(plan) ??
     checkRemainingHolders(plan) ??
     (isStale ? refuse({ code: 'deletion-changed', what }) : null)
@@ -191,6 +193,18 @@ function checkUnused(context: CommandContext, plan: DeletionPlan): Refused | nul
   const reservations = reserved.filter(one => !endsWithNetwork(context, one)).length
   if (allocations + reservations === 0) return null
   return refuse({ code: 'site-in-use', name: plan.what, allocations, reservations })
+}
+
+/** The refusal names the hold that ends last. */
+function checkNoHolds(context: CommandContext, { networks }: DeletionPlan): Refused | null {
+  const latestFirst = networks
+    .flatMap(({ node, holds }) => holds.map(hold => ({ node, hold })))
+    .sort((a, b) => Number(b.hold.heldUntilMs) - Number(a.hold.heldUntilMs))
+  for (const { node, hold } of latestFirst) {
+    const refused = checkHoldMayEnd(context, node, hold)
+    if (refused !== null) return refused
+  }
+  return null
 }
 
 function checkNetworks(

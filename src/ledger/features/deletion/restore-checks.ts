@@ -1,4 +1,5 @@
 // Checks that the addresses of deleted networks are still free, so that an undo gives no address to a second owner.
+
 import { isFailure } from '../../../lib/index.js'
 import { placeOfNetwork } from '../../core/access/places.js'
 import { rangeText } from '../../core/claims/range.js'
@@ -11,6 +12,7 @@ import { isDhcpLease } from '../../core/dhcp/leases.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Allocation, Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
+import { ENDING_VERSION } from '../../declarations/command-versions.js'
 import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
@@ -61,8 +63,12 @@ export function planReturn(
   const place = { vrfId, cidr: network, parent, gateway: null, converting: null }
   const adoption = checkNoLostLease(context, parent, range) ?? planAdoption(context, place)
   if (isFailure(adoption)) return isParentSeen ? adoption : takenBy(cidr)
-  const [hold] = adoption.moved
-  const creators = (): (number | null)[] => adoption.moved.map(one => one.creatorId ?? null)
+  // The holds that the deletion passed on were the network's own.
+  const foreign = adoption.moved.filter(
+    ({ revision }) => revision !== deleted.revision || context.version < ENDING_VERSION,
+  )
+  const [hold] = foreign
+  const creators = (): (number | null)[] => foreign.map(one => one.creatorId ?? null)
   const places = [placeOfNetwork(parent?.network ?? network)]
   const ungranted = checkManages(context, () => [{ places, what: () => cidr, creators }])
   if (hold !== undefined && ungranted !== null)

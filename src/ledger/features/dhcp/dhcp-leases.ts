@@ -103,7 +103,7 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
   const refused = checkMayAllocate(node)
   if (refused !== null) return refused
   if (isHint) endHint(context, lease)
-  else if (lease !== null) endAllocation(context, lease, 'released')
+  else if (lease !== null) endAllocation(context, lease, 'client')
   if (hint !== null) endHint(context, hint)
   const allocation =
     held === null
@@ -129,7 +129,7 @@ function leaseHeldAddress(
 ): Allocation {
   const promises = promisesIn(context, held)
   const ttlMs = Math.max(request.ttlMs, (promises[0]?.untilMs ?? 0) - context.timeMs)
-  endHold(context, held)
+  endHold(context, held, 'client')
   const lease = createLease(context, node, held.first, request, ttlMs)
   const allocation = withOthersPromises(context, lease, held)
   if (allocation !== lease) context.rows.updateAllocation(allocation)
@@ -249,12 +249,17 @@ export function endLease(context: CommandContext, command: Command<'dhcp.end'>):
     other?.untilMs ?? 0,
     declined ? context.timeMs + DECLINED_HOLD_MS : 0,
   )
-  const allocation = endClaim(context, lease, {
-    ...lease,
-    status: 'released',
-    details: declined ? releasedDetails(lease.details, DECLINED) : lease.details,
-    expiresMs: context.expiryCutoffMs,
-    heldUntilMs: heldUntilMs || null,
-  })
+  const allocation = endClaim(
+    context,
+    lease,
+    {
+      ...lease,
+      status: 'released',
+      details: declined ? releasedDetails(lease.details, DECLINED) : lease.details,
+      expiresMs: context.expiryCutoffMs,
+      heldUntilMs: heldUntilMs || null,
+    },
+    'client',
+  )
   return answer({ type: 'allocation', allocation })
 }

@@ -3,6 +3,7 @@
 import { assert, bootAfter, IMPORTED_TAG, isFailure } from '../../../lib/index.js'
 import { checkRevision } from '../../core/checks.js'
 import { endClaim, replaceAllocation } from '../../core/claims/allocation-changes.js'
+import { checkMayEnd } from '../../core/claims/ending.js'
 import { holdersOf } from '../../core/claims/holder.js'
 import { RANGES_MAX, rangeText } from '../../core/claims/range.js'
 import { checkRangeCount } from '../../core/claims/range-places.js'
@@ -37,6 +38,15 @@ export function setDhcp(context: CommandContext, command: Command<'dhcp.set'>): 
   const prepared = prepareScope(context, node, command)
   if (isFailure(prepared)) return prepared
   const [{ rows }, { network }, { scope, runs }] = [context, node, prepared]
+  const leases = command.takeOver
+    ? rows.dhcp.imported(network.id, 'leases', LEASES_TAKEN_OVER_MAX + 1)
+    : []
+  const more = leases.splice(LEASES_TAKEN_OVER_MAX).length > 0
+  // The client becomes the only holder of its lease.
+  for (const lease of leases) {
+    const refused = checkMayEnd(context, { shares: holdersOf(lease), of: lease }, 'displaced')
+    if (refused !== null) return refused
+  }
 
   forgetLostLeases(context)
   const served = servedIn(context, node)
@@ -45,9 +55,6 @@ export function setDhcp(context: CommandContext, command: Command<'dhcp.set'>): 
   warnOfScopeChange(context, node, served)
   warnOfNewOptions(context, network, scope)
   if (network.dhcp === undefined) warnOfReservations(context, node)
-  if (!command.takeOver) return saved
-  const leases = rows.dhcp.imported(network.id, 'leases', LEASES_TAKEN_OVER_MAX + 1)
-  const more = leases.splice(LEASES_TAKEN_OVER_MAX).length > 0
   for (const lease of leases) takeOverLease(context, lease)
   return more ? answer({ type: 'slice', rows: leases.length, more }) : saved
 }
@@ -154,7 +161,7 @@ function takeOverLease(context: CommandContext, before: Allocation): void {
   if (other !== null) {
     const yields = !isDhcpLease(other) || Number(other.expiresMs) >= Number(lease.expiresMs)
     const [old, ended] = yields ? [before, after] : [other, other]
-    endClaim(context, old, { ...ended, status: 'released', heldUntilMs: ended.expiresMs })
+    endClaim(context, old, { ...ended, status: 'released', heldUntilMs: ended.expiresMs }, 'client')
     if (yields) return
   }
   replaceAllocation(context, 'allocation.updated', before, after)

@@ -82,6 +82,6 @@ export function endHint(context: CommandContext, hint: Allocation): void {
     expiresMs: context.expiryCutoffMs,
   }
   if (hint.status === 'allocated')
-    endClaim(context, hint, { ...hint, ...ended, status: 'released' })
-  else endHold(context, hint)
+    endClaim(context, hint, { ...hint, ...ended, status: 'released' }, 'client')
+  else endHold(context, hint, 'client')
 }

@@ -50,7 +50,7 @@ export function promiseAddress(
   const allocation = withPromises(context, claim, [{ mac, untilMs }, ...others])
   context.rows.updateAllocation(allocation)
   const { lease } = claimsOfClient(context.rows, serving.network, { key, mac })
-  if (lease !== null) endAllocation(context, lease, 'released')
+  if (lease !== null) endAllocation(context, lease, 'client')
   forgetUnrecordedAcks(context)
   return answer({ type: 'allocation', allocation })
 }
@@ -81,7 +81,7 @@ export function giveUpPromise(context: CommandContext, command: Command<'dhcp.gi
   const freed = hasStored ? withPromises(context, claim, others) : claim
   const heldUntilMs = Math.max(others[0]?.untilMs ?? 0, networkHoldEndMs(node, claim))
   if (isLive) context.rows.updateAllocation(freed)
-  else if (heldUntilMs <= context.expiryCutoffMs) endHold(context, freed)
+  else if (heldUntilMs <= context.expiryCutoffMs) endHold(context, freed, 'client')
   else {
     const after = { ...freed, heldUntilMs, revision: context.revision }
     replaceAllocation(context, 'allocation.updated', claim, after)

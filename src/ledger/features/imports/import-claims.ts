@@ -90,7 +90,7 @@ function take(
   const held = { ...allocation, status: 'released', heldUntilMs: allocation.expiresMs } as const
   return answer({
     type: 'allocation',
-    allocation: endClaim(context, allocation, { ...held, expiresMs: null }),
+    allocation: endClaim(context, allocation, { ...held, expiresMs: null }, 'named'),
   })
 }
 

@@ -25,7 +25,8 @@ export function overDiscovered<Taking extends Step>(
   if (found.length === 0) return apply(context, step)
   let decision!: Decision
   context.atomically(() => {
-    for (const one of found) endReservationAsCancelled(context, one, 'An import took the address.')
+    for (const one of found)
+      endReservationAsCancelled(context, one, 'displaced', 'An import took the address.')
     decision = apply(context, step)
     return decision.ok
   })

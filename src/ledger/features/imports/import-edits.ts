@@ -50,7 +50,8 @@ function editAllocation(context: CommandContext, step: ClaimEditStep): Decision 
     set = { ...set, customFields: { ...set.customFields, nat_inside: insideId } }
   }
   const decision =
-    checkExpiry(context, expiresMs) ?? changeAllocation(context, old, set, step.correctsMac)
+    checkExpiry(context, expiresMs) ??
+    changeAllocation(context, old, set, step.correctsMac && { correctsMac: true })
   if (!decision.ok || expiresMs === undefined) return decision
   const ttlMs = expiresMs && expiresMs - context.timeMs
   return renewAllocation(context, { type: 'allocation.renew', id, ifRevision: null, ttlMs })

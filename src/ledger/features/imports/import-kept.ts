@@ -41,7 +41,7 @@ function isInDhcpRange(node: NetworkNode, address: bigint): boolean {
 
 export function freeMentioned(context: CommandContext, id: number): void {
   const found = findMentioned(context, id)
-  if (found !== null) endReservationAsCancelled(context, found, null)
+  if (found !== null) endReservationAsCancelled(context, found, 'undone', null)
 }
 
 /** It goes by the address: the undo of a later import may have brought the reservation back under another id. */

@@ -25,7 +25,7 @@ export function makeRoomForLease(
   if (isImportedLease(claim)) {
     const decision =
       refuseUngrantedStep(context, { type: 'allocation.release', ...target }) ??
-      releaseClaim(context, claim, claim.details, 0)
+      releaseClaim(context, claim, 'displaced', claim.details, 0)
     if (!decision.ok) return decision
     context.taken?.push({ kind: 'lease', id: claim.id })
     return null
@@ -45,6 +45,6 @@ export function releaseForDhcp(context: CommandContext, step: ReleaseStep): Deci
   const claim = liveAllocation(context, step)
   if (isFailure(claim)) return claim
   return isOnlyName(claim) || isImportedLease(claim)
-    ? releaseClaim(context, claim, claim.details, 0)
+    ? releaseClaim(context, claim, 'displaced', claim.details, 0)
     : invalid('ip', claimText(claim), 'is in use, so an import does not release it')
 }

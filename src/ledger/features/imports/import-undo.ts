@@ -152,14 +152,15 @@ function decideUndo(
       if (context.version >= 9 && context.space.nodeOfClaims(found.networkId) === null) return null
       // The hold is 0 hours: nobody can have come to rely on the address, so it is free at once.
       return (
-        checkRevision(ifRevision, found.revision) ?? releaseClaim(context, found, found.details, 0)
+        checkRevision(ifRevision, found.revision) ??
+        releaseClaim(context, found, 'undone', found.details, 0)
       )
     }
     case 'hold': {
       const found = rows.allocation(id)
       if (found === null || found.heldUntilMs === null) return null
       const refused = checkRevision(ifRevision, found.revision)
-      if (refused === null) endHold(context, found)
+      if (refused === null) endHold(context, found, 'undone')
       return refused
     }
     case 'custom-field':
@@ -168,7 +169,7 @@ function decideUndo(
       const found = rows.reservation(id)
       if (found === null || found.status !== 'active') return null
       const refused = checkRevision(ifRevision, found.revision)
-      if (refused === null) endReservationAsCancelled(context, found, null)
+      if (refused === null) endReservationAsCancelled(context, found, 'undone', null)
       return refused
     }
     case 'kept':
@@ -273,6 +274,6 @@ function releaseNumber(
   const refused =
     checkRevision(revision, claim.revision) ??
     (context.version < UNDO_DEPENDENTS_VERSION ? null : checkVlansUnused(context, pool, [claim]))
-  if (refused === null) endNumberClaim(context, claim, pool, context.timeMs)
+  if (refused === null) endNumberClaim(context, claim, pool, 'undone')
   return refused
 }

@@ -1,4 +1,5 @@
 // Deletes a network that is empty, or gives what it has to the network around it.
+
 import { isFailure } from '../../../lib/index.js'
 import { placeOfNetwork } from '../../core/access/places.js'
 import { sees } from '../../core/access/touch.js'
@@ -7,6 +8,7 @@ import { freeReserved, moveReservation } from '../../core/claims/reservation-lif
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
+import type { Refusal } from '../../core/outcomes.js'
 import { CARRY_VERSION } from '../../declarations/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
@@ -16,6 +18,12 @@ import { type Prepared, written } from './network-effects.js'
 import { enclosingBlockStateOf, prepareEmptyDeletion, saveNetwork } from './networks.js'
 import { prepareReshaping } from './reshape-networks.js'
 import { facetOf } from './subnets.js'
+
+const AVOIDED_BY_HAND_OVER: ReadonlySet<Refusal['code']> = new Set([
+  'network-in-use',
+  'lease-in-the-way',
+  'hold-would-end',
+])
 
 export function deleteOrHandOver(
   context: CommandContext,
@@ -40,7 +48,7 @@ export function prepareDeletion(
     return { ...prepared, write: () => passKeptOn(context, node, parent, prepared) }
   }
   const { refusal } = prepared
-  if (refusal.code !== 'network-in-use' && refusal.code !== 'lease-in-the-way') return prepared
+  if (!AVOIDED_BY_HAND_OVER.has(refusal.code)) return prepared
   if (command.toParent)
     return parent === null
       ? invalid('to_parent', true, `needs a network around ${formatCidr(node.network)}`)

@@ -24,6 +24,7 @@ import { planGrantCuts, writeGrantCuts } from '../teams/grant-cuts.js'
 import { type Adoption, adopt, planAdoption } from './adoption.js'
 import { checkChildrenMayRise, checkRootsMayMeet } from './holder-clashes.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
+import { type PassingHolds, passHoldsOn, planHolds } from './passing-holds.js'
 /** A validated new network and what it will adopt. */
 export type NetworkPlan = VrfCidr & {
   readonly adoption: Adoption
@@ -135,7 +136,6 @@ export function saveNetwork(
   return answer({ type: 'network', network })
 }
 
-/** Holds on the network's released addresses end with it; the `expire` command updates their rows later. */
 export function deleteNetwork(
   context: CommandContext,
   command: Command<'network.delete'>,
@@ -162,12 +162,19 @@ export function prepareEmptyDeletion(
     checkChildrenMayRise(node) ??
     planGrantCuts(context, { nodes: [node] })
   if (isFailure(cuts)) return cuts
+  const holds = holdsLeaving(context, node)
+  if (isFailure(holds)) return holds
   const write = () => {
     writeGrantCuts(context, cuts)
-    dropNetwork(context, node)
+    dropNetwork(context, node, holds)
     return done()
   }
   return { effects: () => effectsOf(context, [node.network], []), write }
+}
+
+/** What `dropNetwork` must pass on, if the network is deleted without its contents. */
+export function holdsLeaving(context: CommandContext, node: NetworkNode): PassingHolds | Refused {
+  return planHolds(context, node, enclosingBlockStateOf(context, node) !== 'none')
 }
 
 /** Counts the reservations that prevent the network's deletion. */
@@ -196,15 +203,17 @@ export function networkInUse(
 
 /**
  * Deletes a network without checking for claims. If it is a pool, history records the pool's deletion first. The caller
- * must also cut the grants (`planGrantCuts`), once for all networks that it deletes.
+ * must also cut the grants (`planGrantCuts`), once for all networks that it deletes. The holds that do not pass on end
+ * with the network, and the `expire` command updates their rows later.
  */
-export function dropNetwork(context: CommandContext, node: NetworkNode): void {
+export function dropNetwork(context: CommandContext, node: NetworkNode, holds: PassingHolds): void {
   const { network } = node
   const { id } = network
   for (const reservation of endingWithNetwork(context, node)) {
     if (isKept(reservation)) endKept(context, [reservation])
-    else endReservationAsCancelled(context, reservation, DELETED_WITH_NETWORK)
+    else endReservationAsCancelled(context, reservation, 'with-network', DELETED_WITH_NETWORK)
   }
+  const takeHeldAddresses = passHoldsOn(context, node, holds)
   const withoutPool = {
     ...network,
     pool: null,
@@ -216,6 +225,7 @@ export function dropNetwork(context: CommandContext, node: NetworkNode): void {
   context.rows.scans.delete(id)
   context.state.holdings.networkDeleted(network)
   context.space.removeNetwork(node, enclosingBlockStateOf(context, node))
+  takeHeldAddresses()
   if (finalState !== network) {
     context.record(
       'pool.deleted',

@@ -124,7 +124,7 @@ export function releaseNumber(
     (command.unlessUsed ? checkVlansUnused(context, pool, [claim]) : null) ??
     (leavesVrfs ? removeFromVrfs(context, formatNumber(pool, claim.value)) : null)
   if (refused !== null) return refused
-  const number = endNumberClaim(context, claim, pool, context.timeMs)
+  const number = endNumberClaim(context, claim, pool, 'named')
   return answer({ type: 'number', number, pool })
 }
 

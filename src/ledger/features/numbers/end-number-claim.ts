@@ -1,5 +1,6 @@
 // Ends a number's allocation ("claim") when the number is released or its pool is deleted.
 
+import { type EndCause, requireMayEnd } from '../../core/claims/ending.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { NumberClaim, NumberPool } from '../../core/entities.js'
 import { numberImage } from '../../core/history/images.js'
@@ -10,8 +11,10 @@ export function endNumberClaim(
   context: CommandContext,
   claim: NumberClaim,
   pool: NumberPool,
-  releasedMs: number,
+  cause: EndCause,
+  releasedMs = context.timeMs,
 ): NumberClaim {
+  requireMayEnd(context, { numbersOf: pool }, cause)
   const { revision } = context
   const after: NumberClaim = { ...claim, status: 'released', releasedMs, revision }
   context.rows.updateNumberClaim(after)

@@ -4,12 +4,13 @@ import { because, CLAIMS_RELEASED_PER_DELETE_MAX, isFailure } from '../../../lib
 import { changeDetails } from '../../core/catalogue/detail-checks.js'
 import { checkName, checkRevision } from '../../core/checks.js'
 import { deferToSweep } from '../../core/claims/deletions.js'
+import { checkMayEnd } from '../../core/claims/ending.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { NumberPool, type PendingPoolDeletion } from '../../core/entities.js'
 import { changesNothing } from '../../core/no-change.js'
-import { ENDING_VERSION, WHOLE_LISTS_VERSION } from '../../declarations/command-versions.js'
+import { WHOLE_LISTS_VERSION } from '../../declarations/command-versions.js'
 import { imageOf } from '../../declarations/record.js'
 import { explainInvalidAdministrator, numberLimits } from '../../space/numbers/number-format.js'
 import { checkVlansUnused, VLAN_ID_MAX } from '../networks/vlan-links.js'
@@ -96,32 +97,21 @@ export function deleteNumberPool(
   if (refused !== null) return refused
   const { numbers, rows, timeMs, revision } = context
   const vlans = command.unlessUsed ? rows.numberClaims(pool.id, VLAN_ID_MAX) : []
-  const inUse = checkVlansUnused(context, pool, vlans) ?? checkEmpty(context, pool, command)
+  const cause = command.withContents ? 'with-contents' : 'pool-deleted'
+  const inUse =
+    checkVlansUnused(context, pool, vlans) ?? checkMayEnd(context, { numbersOf: pool }, cause)
   if (inUse !== null) return inUse
   const deletion: PendingPoolDeletion = { kind: 'number-pool', pool, timeMs, revision }
   // The pools of one transaction share the allowance, so that a list of full pools stays within the limit on rows.
   const used = context.version >= WHOLE_LISTS_VERSION ? context.changesMade : 0
   const claims = rows.numberClaims(pool.id, Math.max(0, CLAIMS_RELEASED_PER_DELETE_MAX - used))
-  for (const claim of claims) endNumberClaim(context, claim, pool, timeMs)
+  for (const claim of claims) endNumberClaim(context, claim, pool, cause)
   if (numbers.figures(pool, context.version).allocated > 0) deferToSweep(context, deletion)
   context.identities.access.deleteGrantsOn('number-pool', pool.id)
   rows.numberPools.delete(pool.id)
   numbers.removePool(pool.id)
   context.record('number-pool.deleted', 'number-pool', pool.id, imageOf(NumberPool, pool), null)
   return done()
-}
-
-/** The pool API specifies that a pool of route targets or distinguishers is always deleted with its numbers. */
-function checkEmpty(
-  { numbers, version }: CommandContext,
-  pool: NumberPool,
-  { withContents }: Command<'number-pool.delete'>,
-): Refused | null {
-  const isRoutePool = pool.kind === 'rt' || pool.kind === 'rd'
-  if (version < ENDING_VERSION || withContents || isRoutePool) return null
-  const { allocated } = numbers.figures(pool, version)
-  if (allocated === 0) return null
-  return refuse({ code: 'pool-has-numbers', pool: pool.name, numbers: allocated })
 }
 
 export function findNumberPool(context: CommandContext, name: string): NumberPool | Refused {

@@ -58,7 +58,7 @@ export function releaseBlock(context: CommandContext, command: Command<'block.re
   if (block === null) return refuse({ code: 'block-not-found', pool, cidr: text })
   const refused = checkRevision(command.ifRevision, block.revision)
   if (refused !== null) return refused
-  const decision = releaseClaim(context, block)
+  const decision = releaseClaim(context, block, 'named')
   if (!decision.ok || decision.result.type !== 'allocation') return decision
   return answer({ type: 'block', allocation: decision.result.allocation, network })
 }

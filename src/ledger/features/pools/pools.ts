@@ -28,6 +28,7 @@ import { checkChildrenMayRise } from '../networks/holder-clashes.js'
 import {
   dropNetwork,
   heldReservationCount,
+  holdsLeaving,
   makeNetwork,
   networkInUse,
   planNetwork,
@@ -118,6 +119,8 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
     checkChildrenMayRise(node) ??
     planGrantCuts(context, { nodes: [node] })
   if (isFailure(cuts)) return cuts
+  const holds = holdsLeaving(context, node)
+  if (isFailure(holds)) return holds
   writeGrantCuts(context, cuts)
   const { rows, timeMs, revision } = context
   const { id: networkId } = node.network
@@ -126,7 +129,7 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
   const blocks = rows.liveBlocks(networkId, CLAIMS_RELEASED_PER_DELETE_MAX)
   for (const block of blocks) endDeletedBlock(context, block, deletion)
   if (blocks.length < node.liveBlocks) deferToSweep(context, deletion)
-  dropNetwork(context, node)
+  dropNetwork(context, node, holds)
   return done()
 }
 
@@ -148,7 +151,7 @@ function removePoolKeepNetwork(context: CommandContext, node: NetworkNode): Deci
     if (claim.status === 'allocated') {
       space.endClaim(node, { ...claim, revision }, false)
       endDeletedBlock(context, claim, deletion)
-    } else endHold(context, claim)
+    } else endHold(context, claim, 'pool-deleted')
   }
   const after = { ...network, pool: null, updatedMs: timeMs, revision }
   rows.networks.save(after)

@@ -108,7 +108,7 @@ export function openRun(context: CommandContext, command: Command<'range.open'>)
 
 /** Puts a range in the place of a live allocation, which has passed `checkRangePlace`. */
 export function openClaim(context: CommandContext, node: NetworkNode, run: Allocation): Range {
-  endAllocation(context, run, 'released', run.details, 0)
+  endAllocation(context, run, 'named', run.details, 0)
   const { id, first, last, hostname: name, description, tags, allocatedMs: createdMs } = run
   const details = { name, description, tags, customFields: customFieldsOf(run) }
   const fields = { id, first, last, ...details, createdMs, updatedMs: context.timeMs }

@@ -15,7 +15,13 @@ import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { hostsIn, nodeAndDescendants } from '../../space/networks/region-figures.js'
 import { checkChildrenMayRise } from '../networks/holder-clashes.js'
-import { dropNetwork, heldReservationCount, networkInUse } from '../networks/networks.js'
+import {
+  dropNetwork,
+  heldReservationCount,
+  holdsLeaving,
+  networkInUse,
+} from '../networks/networks.js'
+import { NO_HOLDS } from '../networks/passing-holds.js'
 import { deleteRange } from '../ranges/ranges.js'
 import { planGrantCuts, writeGrantCuts } from '../teams/grant-cuts.js'
 import { findRegion } from './regions.js'
@@ -37,18 +43,25 @@ export function retireRegion(context: CommandContext, command: Command<'region.r
     checkChildrenMayRise(node)
   const cuts = refused ?? planGrantCuts(context, { nodes: [node] })
   if (isFailure(cuts)) return cuts
+  const holds = cascade ? NO_HOLDS : holdsLeaving(context, node)
+  if (isFailure(holds)) return holds
   writeGrantCuts(context, cuts)
   const hosts = hostsOf(context, node)
   for (const host of hosts) {
     const details = reason === null ? host.details : releasedDetails(host.details, reason)
-    endAllocation(context, host, 'released', details)
+    endAllocation(context, host, 'with-contents', details)
   }
   for (const reservation of reservationsOf(context, node)) {
-    endReservationAsCancelled(context, reservation, reason)
+    endReservationAsCancelled(
+      context,
+      reservation,
+      cascade ? 'with-contents' : 'with-network',
+      reason,
+    )
   }
   for (const range of node.ranges?.overlapping(node.range) ?? [])
     deleteRange(context, { type: 'range.delete', id: range.id, ifRevision: null })
-  dropNetwork(context, node)
+  dropNetwork(context, node, holds)
   return answer({ type: 'region-retired', hosts: hosts.length })
 }
 

@@ -70,7 +70,7 @@ function toRegion(context: CommandContext, source: Reservation, facts: RegionFac
   freeReserved(context, source)
   const network = makeRegion(context, plan)
   const end = { status: 'converted', madeNetworkId: network.id } as const
-  const reservation = endReservation(context, source, end)
+  const reservation = endReservation(context, source, end, 'converted')
   return answer({ type: 'conversion', reservation, network, allocation: null })
 }
 
@@ -104,7 +104,7 @@ function toHost(context: CommandContext, source: Reservation, facts: HostFacts):
     ttlMs: null,
   })
   const end = { status: 'converted', allocationId: allocation.id } as const
-  const reservation = endReservation(context, source, end)
+  const reservation = endReservation(context, source, end, 'converted')
   return answer({ type: 'conversion', reservation, network: null, allocation })
 }
 

@@ -201,7 +201,7 @@ export function cancelReservation(
   if (isFailure(found)) return found
   const refused = checkReason(cancelReason, REASON_CHARACTERS_MAX)
   if (refused !== null) return refused
-  const reservation = endReservationAsCancelled(context, found, cancelReason)
+  const reservation = endReservationAsCancelled(context, found, 'named', cancelReason)
   return answer({ type: 'reservation', reservation })
 }
 
@@ -242,7 +242,7 @@ function hide(context: CommandContext, reservation: Reservation): Reservation {
 
 export function expireReservation(context: CommandContext, reservation: Reservation): void {
   freeReserved(context, reservation)
-  endReservation(context, reservation, { status: 'expired' })
+  endReservation(context, reservation, { status: 'expired' }, 'due')
 }
 
 /** Allowed for the holder and admins. */

@@ -1,6 +1,7 @@
 // Brings a stored object back. Every restore and undo passes what it is about to write through `bringBack`, because the
 // plan may have changed since the object was stored: its site may have a new name, its VLAN id may belong to another
 // VLAN, and the caller's grants may not allow such an object.
+
 import { isFailure, tagValue } from '../../../lib/index.js'
 import { type GrantCheckContext, refuseTouches, type Touches } from '../../core/access/touch.js'
 import { type Moment, traceSite } from '../../core/catalogue/site-changes.js'
@@ -10,6 +11,7 @@ import { oncePerCommand } from '../../core/read-budget.js'
 import { RESTORE_VERSION } from '../../declarations/command-versions.js'
 import { allocationTouches, networkTouches, reservationTouches } from './creation-grants.js'
 import { withCheckedVlan, withoutLostVlan } from './former-vlans.js'
+import { checkNotOverdue } from './overdue-steps.js'
 import type { Stored, StoredKind, WithTags } from './stored.js'
 
 export type RestoreWarning =
@@ -19,6 +21,8 @@ export type RestoreWarning =
 type KindRules<Value> = {
   /** What creating the object needs besides a grant at its place, which the command's own grant check covers. */
   readonly touches?: (context: GrantCheckContext, stored: Value) => Touches
+  /** Refuses former values that would do harm now. */
+  readonly check?: (context: CommandContext, stored: Value) => Refused | null
   /** Warns of the references that now mean something else, and drops those that cannot be written. */
   readonly relink?: (context: CommandContext, stored: Value) => Value
 }
@@ -31,7 +35,7 @@ const rulesByKind: { readonly [Kind in StoredKind]: KindRules<Stored[Kind]> } = 
   range: {},
   number: {},
   'number-pool': {},
-  step: { relink: withoutLostVlan },
+  step: { check: checkNotOverdue, relink: withoutLostVlan },
 }
 
 /**
@@ -45,10 +49,12 @@ export function bringBack<Kind extends StoredKind, Value extends Stored[Kind]>(
   since: Moment,
 ): Value | Refused {
   if (context.version < RESTORE_VERSION) return stored
-  const { touches, relink }: KindRules<Stored[Kind]> = rulesByKind[kind]
+  const { touches, check, relink }: KindRules<Stored[Kind]> = rulesByKind[kind]
   const guarded = context.rights === null ? null : (context as GrantCheckContext)
   const refused =
-    guarded && touches ? refuseTouches(guarded, 'manage', touches(guarded, stored)) : null
+    (guarded && touches ? refuseTouches(guarded, 'manage', touches(guarded, stored)) : null) ??
+    check?.(context, stored) ??
+    null
   if (refused !== null) return refused
   const relinked = (relink?.(context, stored) ?? stored) as Value & WithTags
   return withCurrentSite(context, relinked, since)

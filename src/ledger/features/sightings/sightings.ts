@@ -200,7 +200,7 @@ function dropSlice(
     }
     const reservation = context.rows.reservation(item)
     assert(reservation !== null, 'a discovered reservation has a row')
-    endReservationAsCancelled(context, reservation, reason)
+    endReservationAsCancelled(context, reservation, 'displaced', reason)
   }
   return answer({ type: 'slice', rows: slice.length, more: items.length > slice.length })
 }

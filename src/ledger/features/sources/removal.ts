@@ -52,7 +52,7 @@ export function removeEntry(
   if (entry.kind === 'network') return removeNetwork(context, context.space.node(id) as NetworkNode)
   const removal = { removed: entry.kind, id, timeMs: context.timeMs }
   if (entry.kind === 'allocation') return release(context, entry.row) ?? removal
-  endReservationAsCancelled(context, entry.row, NOT_LISTED)
+  endReservationAsCancelled(context, entry.row, 'pruned', NOT_LISTED)
   return removal
 }
 
@@ -62,7 +62,7 @@ function release(context: CommandContext, claim: Allocation): Refused | null {
     return refuse({ code: 'source-cannot-remove', what, why: 'dhcp' })
   if (claim.holders !== undefined)
     return refuse({ code: 'source-cannot-remove', what, why: 'holder' })
-  const released = releaseClaim(context, claim)
+  const released = releaseClaim(context, claim, 'pruned')
   return released.ok ? null : released
 }
 
@@ -112,7 +112,7 @@ function handOver(
   if (rows > COMMAND_ROWS_MAX)
     return refuse({ code: 'too-many-rows', rows, rowsMax: COMMAND_ROWS_MAX })
   context.tentatively(() => {
-    for (const one of cloud) endReservationAsCancelled(context, one, NOT_LISTED)
+    for (const one of cloud) endReservationAsCancelled(context, one, 'with-network', NOT_LISTED)
     refused = handOverWithoutGateway(context, node, parent)
     return refused === null
   })

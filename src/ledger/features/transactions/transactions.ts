@@ -18,7 +18,7 @@ const limits = { stepsMax: TRANSACTION_STEPS_MAX, rowsMax: TRANSACTION_ROWS_MAX 
 
 export function decideTransaction(context: CommandContext, command: TransactionCommand): Decision {
   const { undoes } = command
-  context.isUndo = undoes !== undefined
+  context.undoes = undoes ?? null
   const cuts = undoes === undefined ? [] : grantCutsOf(context, undoes)
   if (undoes !== undefined) {
     const partIds = new Set(cuts.flatMap(cut => cut.partIds))

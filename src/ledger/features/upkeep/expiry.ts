@@ -41,7 +41,7 @@ export function decideExpire(context: CommandContext, command: Command<'expire'>
 /** Downtime extends the promises of a static address, and not its hold. */
 function endDueHold(context: CommandContext, held: Allocation): void {
   const [promise] = context.version < OUTAGE_VERSION ? [] : promisesIn(context, held)
-  if (promise === undefined) endHold(context, held)
+  if (promise === undefined) endHold(context, held, 'due')
   else {
     const after = { ...held, heldUntilMs: promise.untilMs, revision: context.revision }
     replaceAllocation(context, 'allocation.updated', held, after)
@@ -51,5 +51,5 @@ function endDueHold(context: CommandContext, held: Allocation): void {
 /** A lease in a deleted pool is recorded as released at the time of the deletion, not as expired. */
 function endLease(context: CommandContext, lease: Allocation): void {
   if (context.space.nodeOfClaims(lease.networkId) === null) endOverdueBlock(context, lease)
-  else endAllocation(context, lease, 'expired')
+  else endAllocation(context, lease, 'due')
 }

@@ -53,7 +53,7 @@ function endClaims(
   }
   const claims = pending.numbers(deletion.pool.id, limit)
   const rows = untilBatchIsFull(context, claims.rows, claim =>
-    endNumberClaim(context, claim, deletion.pool, deletion.timeMs),
+    endNumberClaim(context, claim, deletion.pool, 'with-contents', deletion.timeMs),
   )
   return { ...claims, rows }
 }

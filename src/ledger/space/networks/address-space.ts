@@ -125,7 +125,7 @@ export class AddressSpace {
     if (parent === null) {
       const outside = this.outside.of(network.vrfId, network.family)
       for (const claim of moved)
-        if (outside !== null && claim.state === 'live') this.removeFromHidden(outside, claim)
+        if (outside !== null && claim.state !== 'reserved') this.removeFromHidden(outside, claim)
       return
     }
     const childUsableSize = countOwnUsable(parent, node.range, adoptedChildren)
@@ -342,14 +342,13 @@ export class AddressSpace {
   }
 
   /** Takes an address out of a hidden network, because a new network adopts it. */
-  private removeFromHidden(outside: NetworkNode, { first, last }: AddressRange): void {
-    const claim = { first, last, kind: 'address' } as const
+  private removeFromHidden(outside: NetworkNode, { first, last, state }: ClaimRange): void {
     outside.space.release(first, last)
+    this.undo.push(() => outside.space.take(first, last))
+    if (state !== 'live') return
+    const claim = { first, last, kind: 'address' } as const
     updateCounters(outside, claim, -1n, -1)
-    this.undo.push(() => {
-      outside.space.take(first, last)
-      updateCounters(outside, claim, 1n, 1)
-    })
+    this.undo.push(() => updateCounters(outside, claim, 1n, 1))
   }
 
   private register(node: NetworkNode): void {

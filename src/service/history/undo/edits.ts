@@ -8,7 +8,7 @@ import type {
   ReservationChanges,
   TransactionStep,
 } from '../../../ledger/index.js'
-import { hostSettingsOfImage, NO_ZONE_ID } from '../../../ledger/index.js'
+import { hostSettingsOfImage, NO_ZONE_ID, OVERDUE_TTL_MS } from '../../../ledger/index.js'
 import { factNames } from '../../addresses/fact-names.js'
 import type { NetChange, UndoContext } from './steps.js'
 
@@ -82,7 +82,8 @@ export function undoAllocationEdit(
     edits.push({ type: 'allocation.update', ...nextTarget(), set: { mac } })
   if (before?.expires_at !== after?.expires_at) {
     const expiresAt = before?.expires_at
-    const ttlMs = typeof expiresAt === 'string' ? Math.max(1, Date.parse(expiresAt) - nowMs) : null
+    const ttlMs =
+      typeof expiresAt === 'string' ? Math.max(OVERDUE_TTL_MS, Date.parse(expiresAt) - nowMs) : null
     edits.push({ type: 'allocation.renew', ...nextTarget(), ttlMs })
   }
   return edits

@@ -134,7 +134,9 @@ t.test('a MAC that is removed keeps its promise, as another device', async t => 
   world.result(promise(2, 2, DAY))
   t.strictSame(warningsOf(world, setHost(2, { mac: mac(2), otherMacs: [mac(1)] })), [])
   t.strictSame(world.allocation(setHost(2, LAPTOP)).details?.formerMacs, [])
-  t.strictSame(warningsOf(world, setHost(2, { otherMacs: [mac(3)] })), ['address-handed-over'])
+  t.strictSame(warningsOf(world, { ...setHost(2, { otherMacs: [mac(3)] }), force: true }), [
+    'address-handed-over',
+  ])
   t.equal(world.allocation(release(2)).heldUntilMs, endOf(DAY))
   t.equal(world.refusal(lease(1, IP)).code, 'address-taken')
   t.equal(world.allocation(lease(2, IP)).expiresMs, endOf(DAY))

@@ -42,6 +42,7 @@ function served(
 
 const setMac = (n: number | null): Command => ({
   type: 'allocation.update',
+  ...(n !== null && { force: true }),
   id: 2,
   ifRevision: null,
   set: { mac: n === null ? null : client(n).mac },
@@ -154,7 +155,7 @@ t.test('in a range, its client can lease it, and no other', async t => {
 })
 
 t.test(
-  'another MAC hands it over with a warning, and each client gives up its own promise',
+  'a forced MAC hands it over with a warning, and each client gives up its own promise',
   async t => {
     const world = served(t)
     world.result(promise(2, 1, DAY))

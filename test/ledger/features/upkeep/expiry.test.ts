@@ -1,7 +1,9 @@
 // The expire command, which ends leases and holds that are due. A slice is one bounded batch of a longer job.
 // A `World` is a ledger in memory; world.figures() returns 'total allocated reserved available'.
+
 import { t } from '../../../support/tap.js'
-import { allocate, deleteNetwork, expire, HOUR_MS, network, release, World } from '../../world.js'
+import { deleteWithContents } from '../../deletion-commands.js'
+import { allocate, expire, HOUR_MS, network, release, World } from '../../world.js'
 
 /** The result of an expire command: how many rows it ended, and whether more are due. */
 const slice = (rows: number, more: boolean) => ({ type: 'slice', rows, more })
@@ -66,13 +68,13 @@ t.test('rowsMax must be 1 to 1000', async t => {
   t.strictSame(world.result(expire(1000)), slice(0, false))
 })
 
-t.test('deleting a network frees its held addresses; their rows are updated later', async t => {
+t.test('a deletion with contents frees held addresses; their rows are updated later', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.network(network('10.0.0.64/26', { holdHours: 1 }))
   world.allocation(allocate(2, { ip: '10.0.0.70' }))
   world.result(release(1))
-  world.result(deleteNetwork(2))
+  world.result(deleteWithContents(2))
   t.equal(world.figures(1), '254 0 0 254')
   const next = world.allocation(allocate(1, { ip: '10.0.0.70' }))
   t.equal(next.networkId, 1)

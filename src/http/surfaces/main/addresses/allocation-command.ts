@@ -96,7 +96,13 @@ export function updateCommand(
     ...readFacts(body),
     ...(shared === undefined ? {} : { shared }),
   }
-  return { type: 'allocation.update', id: requireId('Allocation', id), ifRevision, set }
+  return {
+    type: 'allocation.update',
+    id: requireId('Allocation', id),
+    ifRevision,
+    set,
+    ...(body.force ? FORCED : {}),
+  }
 }
 
 /** @throws ApiError 404 */
@@ -137,6 +143,7 @@ export function moveCommand(
     vrf,
     networkId: networkId === undefined ? null : requireId('Network', networkId),
     rangeId: rangeId === undefined ? null : requireId('Range', rangeId),
+    ...(body.force ? FORCED : {}),
   }
 }
 
