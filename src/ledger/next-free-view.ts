@@ -1,17 +1,12 @@
 // Queries about automatic allocation: which addresses it may choose, in which order, and what refers to an address.
 
+import { choosableInNetwork, choosableInRange, unreferencedOf } from './core/choice/choosable.js'
+import { inOrderOfChoice, unusedBlocksOf } from './core/choice/next-free.js'
 import { momentOf, openStretches, passedOver } from './core/dhcp/passed-over.js'
-import {
-  choosableInNetwork,
-  choosableInRange,
-  inOrderOfChoice,
-  isChosenLast,
-  unreferencedOf,
-} from './core/references/chosen-last.js'
 import { type Reference, referencesTo } from './core/references/lookup.js'
 import { RangeView } from './features/ranges/range-view.js'
 import type { Address } from './space/address/address-text.js'
-import type { AddressRange } from './space/address/range.js'
+import type { AddressRange, Cidr } from './space/address/range.js'
 import type { NetworkNode } from './space/networks/network-node.js'
 import { offeredHostRanges } from './space/networks/usable-space.js'
 
@@ -36,6 +31,12 @@ export class NextFreeView extends RangeView {
     return inOrderOfChoice(this.#moment(), choosableInNetwork(node, this.#passedOver(node)))
   }
 
+  /** The first `limit` of the largest blocks in which the next free subnet may lie, from an address on. */
+  nextFreeBlocks(networkId: number, limit: number, from = 0n): readonly Cidr[] {
+    const node = this.state().space.node(networkId)
+    return node === null ? [] : unusedBlocksOf(this.#moment(), node, from, limit)
+  }
+
   /** Like `nextFree`, for a range. */
   nextFreeInRange(id: number): Iterable<AddressRange> {
     const place = this.state().space.ranges.get(id)
@@ -55,7 +56,7 @@ export class NextFreeView extends RangeView {
   }
 
   isChosenLast(vrfId: number, address: Address): boolean {
-    return isChosenLast(this.#moment(), vrfId, address)
+    return this.state().references.addresses.has(vrfId, address)
   }
 
   /** Up to `limit` records and DHCP settings that refer to the address. */

@@ -210,6 +210,7 @@ export {
   targetsIn,
 } from './route-values.js'
 export { shellWord } from './shell-word.js'
+export { skippedText } from './skipped-text.js'
 export { firstAtOrAfter } from './sorted.js'
 export {
   DEFAULT_STATUS,

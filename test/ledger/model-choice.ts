@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import {
   type Command,
   DEFAULT_VRF_ID,
-  formatCidr,
+  dhcpOf,
   type Network,
   type NetworkChoice,
   type Result,
@@ -43,9 +43,11 @@ export function chosen(
   const offered =
     type === 'network.create' ? own : offeredWithHeirs(choice, space.networks, DEFAULT_VRF_ID)
   const statuses = type === 'network.create' ? ['active', 'container'] : ['active']
-  const open = offered
+  const allowed = offered
     .filter(({ tags }) => statuses.includes(statusOf(tags)))
     .filter(one => unless(['region-reserved'], () => checkMayAllocate(space, one)) !== null)
+  const open = openAmong(space, allowed, choice, place)
+  const skipped: Record<string, string> = {}
   let setAside: Refused | null = null
   for (const network of open) {
     const result = unless(
@@ -53,20 +55,22 @@ export function chosen(
       () => decideIn(network),
       refused => {
         if (refused.refusal.code === 'space-set-aside') setAside ??= refused
+        if (refused.refusal.code !== 'no-space') return
+        for (const [reason, count] of Object.entries(refused.refusal.skipped ?? {}))
+          skipped[reason] = String(Number(skipped[reason] ?? 0) + Number(count))
       },
     )
     if (result === null) continue
     if (network !== open[0]) note(`${type} passed over a full network`)
     if (!own.includes(network)) note('an address from a network that inherits its site')
-    if (command.type === 'allocation.create')
-      warnOfParent(claims, { ...command, among: choice }, result)
     return result
   }
   if (setAside !== null) throw setAside
   if (open.length === 0) return refuse({ code: 'no-network-matches', passedOver: offered.length })
   const wanted =
     'prefixLength' in place ? `/${place.prefixLength}` : String('count' in place && place.count)
-  return refuse({ code: 'networks-full', networks: open.length, wanted })
+  const counts = Object.keys(skipped).length > 0 && { skipped }
+  return refuse({ code: 'networks-full', networks: open.length, wanted, ...counts })
 }
 
 /** The networks that could supply the request, in order. Each is tried, and then rolled back. */
@@ -78,7 +82,8 @@ export function usableNetworks(
   if (among === undefined) return []
   const home = holder === undefined ? undefined : homeOf(claims.space, among, holder)
   if (home !== undefined) return [home]
-  return offeredWithHeirs(among, claims.space.networks, DEFAULT_VRF_ID).filter(({ id, tags }) => {
+  const offered = offeredWithHeirs(among, claims.space.networks, DEFAULT_VRF_ID)
+  return openAmong(claims.space, offered, among, place).filter(({ id, tags }) => {
     if (statusOf(tags) !== 'active') return false
     const goBack = claims.save()
     const warnings = [...claims.warnings]
@@ -89,18 +94,21 @@ export function usableNetworks(
   })
 }
 
-export function warnOfParent(
-  claims: ModelClaims,
-  { among, place }: Command<'allocation.create'>,
-  result: Result,
-): void {
-  if (result.type !== 'allocation' || result.repeated) return
-  if (among?.filter?.cidr !== null || !('count' in place)) return
-  const parent = claims.findNetwork(result.allocation.networkId)
-  if (parent.pool || parent.subnet?.vlanId || parent.subnet?.gateway) return
-  const pointToPoint = parent.family === 4 ? 30 : 126
-  if (claims.space.networks.some(one => isInside(one, parent) && one.prefixLength < pointToPoint))
-    warnOnce(claims, { code: 'network-has-subnets', cidr: formatCidr(parent) })
+/** For a host by filter, networks that only group others are skipped, and IPv6 is used only without IPv4. */
+function openAmong(
+  space: ModelSpace,
+  offered: readonly Network[],
+  { filter }: NetworkChoice,
+  place: object,
+): Network[] {
+  if (filter?.cidr !== null || !('count' in place)) return [...offered]
+  const lans = offered.filter(network => {
+    const { subnet, pool, family } = network
+    if (subnet?.vlanId || subnet?.gateway || dhcpOf(network) !== null) return true
+    const pointToPoint = family === 4 ? 30 : 126
+    return !pool && !space.children(network).some(one => one.prefixLength < pointToPoint)
+  })
+  return lans.some(({ family }) => family === 4) ? lans.filter(({ family }) => family === 4) : lans
 }
 
 export function warnOnce({ warnings }: ModelClaims, warning: Warning): void {

@@ -36,6 +36,7 @@ import {
   single,
 } from './model-space.js'
 import { chooseBlock } from './model-strategies.js'
+import { chooseUnused, skippedAmong, unusedAmong } from './model-unused.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 export type Place = Pick<Allocation, 'first' | 'last' | 'kind' | 'prefixLength'>
@@ -198,10 +199,12 @@ export class ModelClaims {
       .cells(parent)
       .filter(isOffered)
       .map(cell => cell.address)
+    const lowest = (rest: readonly bigint[]) => this.space.lowest(rest, size, size)
     const first = outsideGrants(this, parent, prefixLength, free, rest =>
-      this.space.lowest(rest, size, size),
+      chooseUnused(this.space, parent, size, rest, lowest),
     )
-    return first === null ? this.noSpace(parent, wanted) : { family, first, prefixLength }
+    if (first !== null) return { family, first, prefixLength }
+    return refuse(this.shortage(parent, wanted, lowest(free) !== null))
   }
 
   checkLength(network: Network, prefixLength: number): void {
@@ -211,9 +214,16 @@ export class ModelClaims {
     refuse({ code: 'invalid', field: 'prefixLength', value: `${prefixLength}`, reason })
   }
 
-  noSpace(network: Network, wanted: string): never {
-    const free = String(this.space.offered(network).length)
-    return refuse({ code: 'no-space', networkId: network.id, wanted, free })
+  /** @param wouldFit whether the request would have succeeded if no free address were in use */
+  shortage(
+    network: Network,
+    wanted: string,
+    wouldFit: boolean,
+    all = this.space.freeForHosts(network),
+  ) {
+    const free = String((wouldFit ? unusedAmong(this.space, network, all) : all).length)
+    const skipped = wouldFit ? skippedAmong(this.space, network, all) : {}
+    return { code: 'no-space', networkId: network.id, wanted, free, ...skipped } as const
   }
 
   findNetwork(id: number): Network {
@@ -298,9 +308,18 @@ export class ModelClaims {
     const size = 1n << BigInt(addressBits(network.family) - prefixLength)
     const free = this.space.freeForBlocks(network)
     const first = outsideGrants(this, network, prefixLength, free, rest =>
-      chooseBlock(this.space, network, size, rest),
+      chooseUnused(this.space, network, size, rest, some =>
+        chooseBlock(this.space, network, size, some),
+      ),
     )
     return first === null ? null : { first, last: first + size - 1n, kind: 'block', prefixLength }
+  }
+
+  blockShortage(network: Network, prefixLength: number) {
+    const size = 1n << BigInt(addressBits(network.family) - prefixLength)
+    const free = this.space.freeForBlocks(network)
+    const wouldFit = this.space.lowest(free, size, size) !== null
+    return this.shortage(network, `/${prefixLength}`, wouldFit, free)
   }
 
   /** Parses `ip`, refusing it unless it is a usable host address of this network, outside its children. */

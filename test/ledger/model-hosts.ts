@@ -1,10 +1,12 @@
 // Hosts: addresses allocated in a region (a 10.X.Y.0/24 network). Part of the slow reference model that the ledger is
 // compared with. The tests send only valid hostnames.
+
 import type { Allocation, Command, Network, Result } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { detailsAfter, noDetails } from './model-details.js'
 import { type Now, refuse } from './model-refused.js'
 import { isInside, isLive, type ModelSpace, rangeOf } from './model-space.js'
+import { unusedAmong } from './model-unused.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 
@@ -75,11 +77,8 @@ export class ModelHosts {
     const names = command.hostnames.map(name => name.toLowerCase())
     checkMayAllocate(space, region)
     checkNamesFree(space, region, { names, own: null })
-    const free = space.offered(region)
-    if (free.length < names.length) {
-      const figures = { wanted: `${names.length}`, free: `${free.length}` }
-      refuse({ code: 'no-space', networkId: region.id, ...figures })
-    }
+    const free = unusedAmong(space, region, space.freeForHosts(region))
+    if (free.length < names.length) refuse(this.claims.shortage(region, `${names.length}`, true))
     const { owner = null } = facts
     const allocations = names.map((hostname, at) => {
       const first = free[at] as bigint

@@ -49,14 +49,11 @@ export function moved(claims: ModelClaims, command: Command<'allocation.move'>):
   const ofArrival = claims.warnings.splice(earlierCount)
   const what = settingAt(claims, old)
   if (what !== null) claims.warnings.push({ code: 'setting-stays-behind', ip: textOf(old), what })
-  // The new address is chosen before the old one is released, and the warnings have that order too.
-  const isOfChoice = ({ code }: { readonly code: string }) => code === 'referenced-address-chosen'
-  claims.warnings.push(...ofArrival.filter(isOfChoice))
   const tags = tagsAfterMove(claims, old, made)
   const details = old.details ?? noDetails(null)
   claims.put({ ...old, details: { ...details, movedTo: pointerTo(made) } })
   claims.release(release(old.id), true)
-  claims.warnings.push(...ofArrival.filter(warning => !isOfChoice(warning)))
+  claims.warnings.push(...ofArrival)
   const { promises: _, promisesAtMs: __, ...kept } = details
   const { promises, promisesAtMs = 0 } = made.details ?? {}
   const { id, vrfId, first, last, allocatedMs, revision } = made

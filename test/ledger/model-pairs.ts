@@ -9,7 +9,7 @@ import {
 } from '../../src/ledger/index.js'
 import { slugOf } from '../../src/lib/index.js'
 import { note } from './model-cases.js'
-import { usableNetworks, warnOfParent, warnOnce } from './model-choice.js'
+import { usableNetworks, warnOnce } from './model-choice.js'
 import type { ModelClaims } from './model-claims.js'
 import type { ModelNumbers } from './model-numbers.js'
 import { inheritedLabel } from './slow-choice.js'
@@ -49,9 +49,7 @@ export class ModelPairs {
   #allocate(step: Step, network: Network | undefined): Result {
     if (network === undefined) return this.decidePlain(step)
     const { among: _, ...plain } = step
-    const result = this.decidePlain({ ...plain, networkId: network.id })
-    warnOfParent(this.claims, step, result)
-    return result
+    return this.decidePlain({ ...plain, networkId: network.id })
   }
 
   #warn(results: readonly Result[]): void {

@@ -22,6 +22,7 @@ import { askedAgain } from './model-names.js'
 import { promisedTo, promising, yielding } from './model-promises.js'
 import { refuse } from './model-refused.js'
 import { contains, isFree, single } from './model-space.js'
+import { skippedAmong, unusedAmong } from './model-unused.js'
 
 type Wanted = CreateAllocationCommand['place']
 
@@ -46,9 +47,6 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   const details = said === undefined ? null : detailsAfter(noDetails(now.userId), said)
   const facts = { hostname, description, owner: said?.owner ?? null, tags, ttlMs, details }
   const held = command.holder === undefined ? {} : { holders: [command.holder] }
-  const isChosen = 'count' in command.place || 'rangeId' in command.place
-  if (place.kind === 'block' || (isChosen && place.kind === 'address'))
-    warnIfReferenced(claims, network, place)
   const made = claims.claim(stored(claims, network), place, { ...facts, ...held })
   claims.checkMacNotShared(made, goBack)
   const allocation = kept.length === 0 ? made : claims.put(promising(now, made, kept))
@@ -70,25 +68,6 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   )
     note('an edge allocated')
   return { type: 'allocation', allocation }
-}
-
-export function warnIfReferenced(claims: ModelClaims, network: Network, place: Place): void {
-  const { family } = network
-  const { first, last, prefixLength } = place
-  for (let address = first; address <= last; address++) {
-    const scope = claims.space.referrerOf(network, address)
-    if (scope === undefined) continue
-    const ip = formatAddress(family, address)
-    const about = { ip, kind: 'scope', referrer: formatCidr(scope) } as const
-    const cidr =
-      prefixLength !== null && first < last && formatCidr({ family, first, prefixLength })
-    claims.warnings.push(
-      cidr
-        ? { code: 'referenced-address-in-block', cidr, ...about }
-        : { code: 'referenced-address-chosen', ...about },
-    )
-    return
-  }
 }
 
 /** The most specific network around the address, or else the hidden one, whose id is 0 until it is `stored`. */
@@ -162,7 +141,10 @@ function named(claims: ModelClaims, network: Network, ip: string): Place {
 function inRange(claims: ModelClaims, network: Network, id: number): Place {
   const range = rangeOfId(claims, id)
   const free = claims.space.nextFree(network, range)
-  if (free === undefined) return refuse({ code: 'range-full', ...aboutRange(range) })
+  if (free === undefined) {
+    const skipped = skippedAmong(claims.space, network, claims.space.freeForHosts(network, range))
+    return refuse({ code: 'range-full', ...aboutRange(range), ...skipped })
+  }
   note('an address from a range')
   return one(free)
 }
@@ -190,9 +172,12 @@ function lowestRun(claims: ModelClaims, network: Network, count: number): Place 
   const usable = usableRange(network)
   const size = usable.last - usable.first + 1n
   if (count > size) refuse({ code: 'larger-than-network', wanted: `${count}`, size: `${size}` })
-  if (count === 1) return one(space.nextFree(network) ?? claims.noSpace(network, '1'))
+  const free = space.freeForHosts(network)
+  const lowest = (some: readonly bigint[]) => space.lowest(some, BigInt(count), 1n)
   const first =
-    space.lowest(space.offered(network), BigInt(count), 1n) ?? claims.noSpace(network, `${count}`)
+    lowest(unusedAmong(space, network, free)) ??
+    refuse(claims.shortage(network, `${count}`, lowest(free) !== null))
+  if (count === 1) return one(first)
   return { first, last: first + BigInt(count) - 1n, kind: 'run', prefixLength: null }
 }
 
@@ -201,9 +186,8 @@ function block(claims: ModelClaims, network: Network, prefixLength: number): Pla
   const wanted = `/${prefixLength}`
   if (prefixLength < network.prefixLength)
     refuse({ code: 'larger-than-network', wanted, size: `/${network.prefixLength}` })
-  const free = String(claims.space.freeForBlocks(network).length)
   return (
     claims.findFreeBlock(network, prefixLength) ??
-    refuse({ code: 'no-space', networkId: network.id, wanted, free })
+    refuse(claims.blockShortage(network, prefixLength))
   )
 }

@@ -18,7 +18,6 @@ import { rangeInTheWay } from './model-holders.js'
 import { passHolds } from './model-holds.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { giveWay, keptIn, reservedFirmly } from './model-kept.js'
-import { warnIfReferenced } from './model-placement.js'
 import { type Now, refuse } from './model-refused.js'
 import { isHeld, isLive, rangeOf } from './model-space.js'
 
@@ -142,10 +141,17 @@ export class ModelPools {
     if (place === null) {
       const free = String(this.figures(network).available)
       const wanted = `/${prefixLength}`
-      return refuse({ code: 'pool-exhausted', kind: 'ip', pool: name, wanted, free })
+      const { skipped } = this.claims.blockShortage(network, prefixLength)
+      return refuse({
+        code: 'pool-exhausted',
+        kind: 'ip',
+        pool: name,
+        wanted,
+        free,
+        ...(skipped && { skipped }),
+      })
     }
     const facts = { hostname: null, description, owner, tags: [], ttlMs }
-    warnIfReferenced(this.claims, network, place)
     return { type: 'block', allocation: this.claims.claim(network, place, facts), network }
   }
 

@@ -3,6 +3,7 @@
 
 import {
   type Command,
+  DEFAULT_VRF_ID,
   formatCidr,
   type Network,
   networkRange,
@@ -20,6 +21,7 @@ import { hostsIn, type ModelHosts } from './model-hosts.js'
 import { giveWay, keptIn, reservedFirmly } from './model-kept.js'
 import { type Now, refuse } from './model-refused.js'
 import { contains, isLive, rangeOf, touches } from './model-space.js'
+import { skippedAmong, unusedAmong } from './model-unused.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 
@@ -108,12 +110,24 @@ export class ModelRegions {
     const { code, xFirst, xLast } = this.parts.countries.named(codeOrName)
     const x = ({ first }: Network) => Number((first >> 16n) & 255n)
     const isIn = (one: Network) => one.region !== null && xFirst <= x(one) && x(one) <= xLast
+    const { space } = this.claims
+    const where = { vrfId: DEFAULT_VRF_ID, family: 4 } as const
+    const passed: bigint[] = []
     for (let at = xFirst * 256; at < (xLast + 1) * 256; at += 1) {
       const cidr = `10.${at >> 8}.${at & 255}.0`
-      if (this.isFree(parseAddress(cidr)?.value ?? 0n)) return `${cidr}/24`
+      const first = parseAddress(cidr)?.value ?? 0n
+      if (!this.isFree(first)) continue
+      const addresses = Array.from({ length: 256 }, (_, offset) => first + BigInt(offset))
+      if (unusedAmong(space, where, addresses).length === 256) return `${cidr}/24`
+      passed.push(...addresses)
     }
     const regions = this.claims.space.networks.filter(isIn).length
-    return refuse({ code: 'country-exhausted', country: code, regions })
+    return refuse({
+      code: 'country-exhausted',
+      country: code,
+      regions,
+      ...skippedAmong(space, where, passed),
+    })
   }
 
   private isFree(first: bigint): boolean {

@@ -5,16 +5,28 @@ import type { ModelClaims } from './model-claims.js'
 import type { ModelReservations } from './model-reservations.js'
 import { contains, isFree, isLive, single } from './model-space.js'
 
-const DAY_MS = 86_400_000
+const HOUR_MS = 3_600_000
+const DAY_MS = 24 * HOUR_MS
+
+type Seen = { readonly mac: string | null; readonly source: string; readonly timeMs: number }
 
 export class ModelSightings {
-  readonly seen = new Map<bigint, { readonly mac: string | null; readonly timeMs: number }>()
+  readonly seen = new Map<bigint, Seen>()
   private scanTimes: number[] = []
 
   constructor(
     private readonly claims: ModelClaims,
     private readonly reservations: ModelReservations,
-  ) {}
+  ) {
+    claims.space.isSeen = address => this.isRecent(this.seen.get(address))
+  }
+
+  private isRecent(seen: Seen | undefined): boolean {
+    if (seen === undefined || seen.source === 'dhcp') return false
+    const isOfGuest = seen.source === 'snmp' && dhcpOf(this.claims.findNetwork(1)) !== null
+    const isMissed = this.scanTimes.some(timeMs => timeMs > seen.timeMs + HOUR_MS)
+    return !isOfGuest && !isMissed && this.claims.now.timeMs <= seen.timeMs + DAY_MS
+  }
 
   record({ sightings, scanned }: Command<'sightings.record'>): Result {
     const { space, now } = this.claims
@@ -28,7 +40,7 @@ export class ModelSightings {
       const mac =
         told ??
         (isNewer && claim.details?.mac && claim.details.mac !== old.mac ? null : (old?.mac ?? null))
-      this.seen.set(first, { mac, timeMs: now.timeMs })
+      this.seen.set(first, { mac, source, timeMs: now.timeMs })
       const isGuest = source === 'snmp' && served.some(range => contains(range, single(first)))
       if (!isFree(cell) || source === 'dhcp' || isGuest) continue
       const [place, revision] = [reserved.length.toString(16), now.revision.toString(16)]

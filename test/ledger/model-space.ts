@@ -1,5 +1,6 @@
 // The address space of the ledger's slow reference model: plain lists, with every query answered address by address. A
 // claim is an allocation that is live or on hold.
+
 import {
   type AddressRange,
   type Allocation,
@@ -17,6 +18,7 @@ import {
   type Reservation,
   usableRange,
 } from '../../src/ledger/index.js'
+import { unusedAmong } from './model-unused.js'
 
 /** The state of one address of a network, outside the network's children. */
 export type Cell = {
@@ -69,6 +71,10 @@ function outerFirst(a: Cidr, b: Cidr): number {
 export class ModelSpace {
   /** By node id, the addresses of its DHCP interfaces. */
   readonly wires = new Map<number, readonly string[]>()
+  /** That of the command being applied, or 0 between commands. */
+  runningRevision = 0
+  /** Whether a scan has recently seen the address in the default VRF. */
+  isSeen: (address: bigint) => boolean = () => false
   networks: Network[] = []
   allocations: Allocation[] = []
   reservations: Reservation[] = []
@@ -216,33 +222,29 @@ export class ModelSpace {
       .map(cell => cell.address)
   }
 
-  /** The addresses that automatic allocation may choose: in the range, or else outside all ranges. */
+  /** Like `freeForHosts`, without the equipment of the network's scope. */
   offered(network: Network, range?: AddressRange): bigint[] {
     const scope = dhcpOf(network)
     const passed = scope === null ? [] : [...this.wires.values(), scope.dnsServers].flat()
-    const all = this.cells(network, range)
-      .filter(cell => cell.usable && (range ? isFree(cell) : isOffered(cell)))
-      .map(({ address }) => address)
+    const all = this.freeForHosts(network, range)
     return scope === null ? all : all.filter(address => !passed.includes(formatAddress(4, address)))
   }
 
-  /** The first network whose scope names the address as a DNS server. The model has no other references. */
-  referrerOf({ vrfId, family }: Network, address: bigint): Network | undefined {
-    return this.networks.find(
-      one =>
-        one.vrfId === vrfId && dhcpOf(one)?.dnsServers.includes(formatAddress(family, address)),
-    )
+  /** The free addresses for hosts, whether or not they are in use: in the range, or else outside all ranges. */
+  freeForHosts(network: Network, range?: AddressRange): bigint[] {
+    return this.cells(network, range)
+      .filter(cell => cell.usable && (range ? isFree(cell) : isOffered(cell)))
+      .map(({ address }) => address)
   }
 
-  /** The lowest offered address. A referenced one is chosen only if there is no other. */
+  /** The lowest free address that nothing uses. */
   nextFree(network: Network, range?: AddressRange): bigint | undefined {
-    const offered = this.offered(network, range)
-    return offered.find(address => !this.referrerOf(network, address)) ?? offered[0]
+    return unusedAmong(this, network, this.freeForHosts(network, range))[0]
   }
 
   /** Free addresses that a block may use. In a pool these include the network's first and last address. */
   freeForBlocks(network: Network): bigint[] {
-    if (network.pool === null) return this.offered(network)
+    if (network.pool === null) return this.freeForHosts(network)
     return this.cells(network)
       .filter(isFree)
       .map(cell => cell.address)

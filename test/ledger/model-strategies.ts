@@ -12,10 +12,7 @@ export function chooseBlock(
   size: bigint,
   free: readonly bigint[],
 ): bigint | null {
-  const first = chooseAmong(new Set(free), space, network, size)
-  if (first === null || size > 1n || !space.referrerOf(network, first)) return first
-  const unreferenced = free.filter(address => !space.referrerOf(network, address))
-  return chooseAmong(new Set(unreferenced), space, network, size) ?? first
+  return chooseAmong(new Set(free), space, network, size)
 }
 
 function chooseAmong(

@@ -115,7 +115,9 @@ export class Model {
       return { ...record.outcome, revision: this.now.revision }
     }
     this.claims.warnings = []
+    this.space.runningRevision = this.now.revision
     const decided = told ?? this.outcome(() => this.decide(command))
+    this.space.runningRevision = 0
     const { warnings } = this.claims
     const outcome = decided.ok && warnings.length > 0 ? { ...decided, warnings } : decided
     if (idempotency !== null) {

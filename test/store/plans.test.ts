@@ -23,6 +23,8 @@ const ALLOWED = [
   /^SCAN changes$/,
   // One row for each scanned network, for the leader's sweep.
   /^SCAN scans$/,
+  // Once, when the state is opened, up to the first sighting by a scanner.
+  /^SCAN sightings$/,
   // There are at most 1,000 import sources.
   /^SCAN sources USING (COVERING )?INDEX sources_by_name$/,
   // A list that is passed as a parameter.

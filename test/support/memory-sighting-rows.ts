@@ -39,6 +39,15 @@ export function memorySightingRows({ sightings, scans, reservations }: Tables): 
   return {
     at: (vrfId, { family, value }) => sightings().get(keyOf(vrfId, family, value)) ?? null,
     page: (vrfId, span, limit) => within(vrfId, span).slice(0, limit),
+    get mayHaveScanned() {
+      return sightings().size > 0
+    },
+    scanned: (vrfId, span, { sinceMs, trustsSnmp }, limit) =>
+      within(vrfId, span)
+        .filter(({ source }) => source !== 'dhcp' && (trustsSnmp || source !== 'snmp'))
+        .filter(({ seenMs }) => seenMs >= sinceMs)
+        .slice(0, limit)
+        .map(({ address }) => address),
     count: (vrfId, span, limit) => Math.min(within(vrfId, span).length, limit),
     scan: id => scans().find(({ networkId }) => networkId === id) ?? null,
     scans,

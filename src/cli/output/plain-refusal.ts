@@ -1,6 +1,6 @@
 // Rewords API errors for people, from their code and fields. The API's messages cannot change, as programs match them.
 import { RefusedError } from '../../client/index.js'
-import { escapeControls, shellWord } from '../../lib/index.js'
+import { escapeControls, shellWord, skippedText } from '../../lib/index.js'
 
 type Fields = { readonly [name: string]: unknown }
 
@@ -24,7 +24,7 @@ function sentenceOf(cause: unknown, body: Fields): string | null {
     return String(body.step_error ?? body.error)
   const { network, wanted, free } = body
   if (cause !== 'no-space' || [network, wanted, free].includes(undefined)) return null
-  return `Network ${network} ${shortageOf(String(wanted), String(free))}.${rangeAdvice(body)}`
+  return `Network ${network} ${shortageOf(String(wanted), String(free))}.${skippedText(body.skipped)}${rangeAdvice(body)}`
 }
 
 function rangeAdvice({ free_in_ranges: count, wanted }: Fields): string {

@@ -8,6 +8,7 @@ import {
   reservationText,
 } from '../../ledger/index.js'
 import type { Reason } from '../../lib/index.js'
+import { skippedText } from '../../lib/index.js'
 import type { Reads } from '../../service/index.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import { timestamp } from '../answer/timestamps.js'
@@ -92,6 +93,10 @@ function wordCause(
     other: (noun, id) => named(spell.other(noun, id), knownOther(reads, noun, id)),
   })
   const fields = { ...names, ...plainFields(cause), ...refusalFields(refusal, spell) }
+  if ('skipped' in cause && cause.skipped !== undefined) {
+    const { skipped } = cause
+    return { message: message + skippedText(skipped), fields: { ...fields, skipped } }
+  }
   if (!isHidden) return { message: message + seenText(cause, reads), fields }
   return {
     message: `${message} That id only stands for what lies outside every network of VRF ${names.vrf}; create a network around those addresses first.`,

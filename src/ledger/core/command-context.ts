@@ -26,6 +26,7 @@ import type { Identities } from './access/identities.js'
 import type { Principal } from './access/identity.js'
 import type { Rights } from './access/rights.js'
 import { type ChangeSize, TooManyBytesError } from './change-size.js'
+import { type FreedAddresses, noteFreedAddresses } from './choice/freed-addresses.js'
 import type { DeletionTable } from './claims/deletion-table.js'
 import { indexHolders } from './claims/holder-index.js'
 import { INDEXED_HOST_FIELDS, indexHost } from './dhcp/host-index.js'
@@ -123,6 +124,8 @@ export class CommandContext {
   hostChanges: HostChanges | null = null
   /** Measures what the command records; null unless it can change many objects, and in an undo. */
   size: ChangeSize | null = null
+  /** The addresses that the command has freed so far; null until the first. */
+  freed: FreedAddresses | null = null
   /** How many rows the command has read for each purpose; null until the first. */
   readBudget: ReadBudget | null = null
 
@@ -220,6 +223,7 @@ export class CommandContext {
     else if (entity === 'record') indexRecord(this, change)
     else if (entity === 'zone') indexZone(this, change)
     else outdateGroups(this.state.space, change)
+    if (before !== null || this.freed !== null) noteFreedAddresses(this, change)
     this.state.tagUses.changed(entity, before, after)
     indexHolders(this.rows.holders, change)
     for (const name of INDEXED_HOST_FIELDS)

@@ -20,7 +20,7 @@ import type { ReservationRefusal, ReservationResult } from '../features/reservat
 import type { SightingsResult } from '../features/sightings/commands.js'
 import type { SourceRefusal } from '../features/sources/outcomes.js'
 import type { GrantRefusal } from './access/grant-refusals.js'
-import type { ChoiceRefusal } from './choice/terms.js'
+import type { ChoiceRefusal, Skipped } from './choice/terms.js'
 import type { EndingRefusal } from './claims/ending.js'
 import type { HolderRefusal, HoldersResult } from './claims/holder.js'
 import type {
@@ -141,6 +141,7 @@ export type Refusal =
       readonly networkId: number
       readonly wanted: string
       readonly free: string
+      readonly skipped?: Skipped
     }
   | { readonly code: 'address-taken'; readonly ip: string; readonly holder: ClaimHolder }
   | {
@@ -177,6 +178,7 @@ export type Refusal =
   /** No free block of that size, or no free number. `free` = what is left, as decimal text. */
   | {
       readonly code: 'pool-exhausted'
+      readonly skipped?: Skipped
       readonly kind: PoolKind
       readonly pool: string
       readonly wanted: string

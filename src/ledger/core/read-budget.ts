@@ -21,6 +21,7 @@ export type Purpose =
   | 'hosts'
   | 'names'
   | 'references'
+  | 'sightings'
   | 'sources'
 export type ReadBudget = Record<Purpose, number> & { readonly answers: Map<string, unknown> }
 
@@ -64,6 +65,7 @@ function budgetOf(context: CommandContext): ReadBudget {
     hosts: 0,
     names: 0,
     references: 0,
+    sightings: 0,
     sources: 0,
     answers: new Map(),
   }

@@ -20,3 +20,9 @@ export const CHANGE_BYTES_MAX = 8 * 2 ** 20
 
 /** A batch of a background job ends once it has recorded this many bytes. */
 export const BATCH_BYTES = 2 * 2 ** 20
+
+/** A device that is seen again within this time keeps its sighting unchanged. */
+export const SIGHTING_REFRESH_MS = 3_600_000
+
+/** An address that scans have missed for this long is silent. */
+export const SILENT_AFTER_MS = 24 * 3_600_000

@@ -1,10 +1,10 @@
 // Says which commands have a preview, and what a command would do to networks.
 
 import { isFailure } from '../../lib/index.js'
-import type { Chooser } from '../core/access/granted-space.js'
 import { placeOfNetwork } from '../core/access/places.js'
 import { sees } from '../core/access/touch.js'
-import { choosePoolBlock } from '../core/claims/choose-addresses.js'
+import { choosePoolBlock } from '../core/choice/next-free.js'
+import type { PlaceChooser } from '../core/choice/uses.js'
 import { checkMayAllocate } from '../core/claims/region-checks.js'
 import type { CommandContext } from '../core/command-context.js'
 import type { Command } from '../core/commands.js'
@@ -124,7 +124,11 @@ function otherCidrsOf(
 }
 
 /** The block that `block.allocate` would hand out; null if it would be refused. */
-export function nextBlock(context: Chooser, node: NetworkNode, prefixLength: number): Cidr | null {
+export function nextBlock(
+  context: PlaceChooser,
+  node: NetworkNode,
+  prefixLength: number,
+): Cidr | null {
   if ((checkBlockLength(node.network, prefixLength) ?? checkMayAllocate(node)) !== null) return null
   const block = choosePoolBlock(context, node, prefixLength)
   return isFailure(block) ? null : { family: node.network.family, first: block.first, prefixLength }

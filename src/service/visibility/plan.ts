@@ -87,6 +87,7 @@ export function scopedPlan(visibility: Visibility): PlanReads {
     offered: ifShown(visibility, plan.offered.bind(plan), []),
     nextFree: ifShown(visibility, plan.nextFree.bind(plan), []),
     setAside: ifShown(visibility, plan.setAside.bind(plan), []),
+    nextFreeBlocks: ifShown(visibility, plan.nextFreeBlocks.bind(plan), []),
     freeBlocks: ifShown(visibility, plan.freeBlocks.bind(plan), []),
     firstThingIn: (vrfId, cidr) => {
       const isSeen = visibility.showsSpan(vrfId, { family: cidr.family, ...networkRange(cidr) })

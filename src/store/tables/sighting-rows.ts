@@ -3,10 +3,12 @@ import {
   type Address,
   bytesToAddress,
   type Scan,
+  type ScannedFilter,
   SILENT_AFTER_MS,
   type Sighting,
   type SightingRows,
   type Span,
+  sightingSources,
 } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { type PreparedSelect, RecordReader } from '../records/record-table.js'
@@ -17,12 +19,17 @@ const AT = 'vrf_id = ? AND family = ? AND address = ?'
 const IN_SPAN = 'vrf_id = ? AND family = ? AND address BETWEEN ? AND ?'
 const DISCOVERED = 'reservations r INDEXED BY reservations_discovered'
 const SAME_ADDRESS = 's.vrf_id = r.vrf_id AND s.family = r.family AND s.address = r.first'
+const DHCP = sightingSources.codeOf('dhcp')
+const SNMP = sightingSources.codeOf('snmp')
 
 export class SqliteSightingRows implements SightingRows {
+  /** It is never reset, so a rollback needs no care. */
+  mayHaveScanned: boolean
   readonly #select: Record<'at' | 'page' | 'seenBefore', PreparedSelect<unknown[], Sighting>>
   readonly #scans: Record<'one' | 'all', PreparedSelect<unknown[], Scan>>
   readonly #ids: Record<'discovered' | 'silent', Statement<unknown[], number>>
   readonly #count: Statement<unknown[], number>
+  readonly #scanned: Statement<unknown[], Uint8Array>
   readonly #withMac: Statement<unknown[], Uint8Array>
   readonly #write: Record<'save' | 'delete' | 'deleteVrf' | 'move' | 'capTimes', Statement>
 
@@ -50,6 +57,12 @@ export class SqliteSightingRows implements SightingRows {
       ),
     }
     this.#count = pluck(`SELECT count(*) FROM (SELECT 1 FROM sightings WHERE ${IN_SPAN} LIMIT ?)`)
+    this.#scanned = pluck(
+      `SELECT address FROM sightings WHERE ${IN_SPAN} AND +seen_ms >= ? AND source NOT IN (${DHCP}, ?)
+       ORDER BY address LIMIT ?`,
+    )
+    this.mayHaveScanned =
+      pluck(`SELECT 1 FROM sightings WHERE source <> ${DHCP} LIMIT 1`).get() !== undefined
     this.#withMac = pluck(
       `SELECT s.address FROM sightings s INDEXED BY sightings_by_mac
        CROSS JOIN ${DISCOVERED} ON r.discovered = 1 AND r.network_id = ? AND ${SAME_ADDRESS}
@@ -80,6 +93,13 @@ export class SqliteSightingRows implements SightingRows {
     return this.#count.get(vrfId, ...spanToRaw(span), limit) ?? 0
   }
 
+  scanned(vrfId: number, span: Span, filter: ScannedFilter, limit: number): bigint[] {
+    const ignored = filter.trustsSnmp ? DHCP : SNMP
+    return this.#scanned
+      .all(vrfId, ...spanToRaw(span), filter.sinceMs, ignored, limit)
+      .map(bytesToAddress)
+  }
+
   scan(networkId: number): Scan | null {
     return this.#scans.one.get(networkId)
   }
@@ -105,6 +125,7 @@ export class SqliteSightingRows implements SightingRows {
   }
 
   save(sighting: Sighting): void {
+    if (sighting.source !== 'dhcp') this.mayHaveScanned = true
     this.#write.save.run(...linkTables.sightings.toRow(sighting))
   }
 

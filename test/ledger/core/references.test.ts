@@ -1,4 +1,4 @@
-// An address that a DNS record or a DHCP setting refers to is found by one lookup, and is chosen last.
+// An address that a DNS record or a DHCP setting refers to is found by one lookup, and is never chosen automatically.
 
 import type { Test } from 'tap'
 import {
@@ -9,6 +9,7 @@ import {
   formatAddress,
   type Outcome,
   parseAddress,
+  type Skipped,
 } from '../../../src/ledger/index.js'
 import { t } from '../../support/tap.js'
 import { serve, setHost, stopServing, withMac } from '../dhcp-commands.js'
@@ -19,6 +20,7 @@ import { hosts, region } from '../regions-world.js'
 import {
   allocate,
   block,
+  childNetwork,
   GENESIS,
   moveHost,
   network,
@@ -29,6 +31,8 @@ import {
 } from '../world.js'
 import { deleteRecord, editRecord, editZone, record, zone } from '../zone-commands.js'
 
+/** The last command version that chose a referenced address if no other was free. */
+const CHOSEN_LAST_VERSION = 20
 const SERVERS = 2
 const FIRST = '10.0.1.1'
 const SECOND = '10.0.1.2'
@@ -93,37 +97,73 @@ t.test('a refused transaction leaves the references as they were', async t => {
   assertNext(t, world, SECOND, 'the host still refers to the address')
 })
 
+t.test('every automatic choice avoids it, but an explicit request does not', async t => {
+  const among = { ids: [], filter: { ...ANY_NETWORK, role: 'servers' } }
+  const low = record('low', 'A', '10.0.0.2')
+  const cases: [Command[], Command, string][] = [
+    [[range(SERVERS, FIRST, SECOND)], allocate(0, { rangeId: 2 }), SECOND],
+    [[], { ...allocate(0), among }, SECOND],
+    [
+      [allocate(SERVERS)],
+      { ...allocate(0), among: { ids: [SERVERS, 1], filter: null } },
+      '10.0.0.1',
+    ],
+    [[], moveHost(1, { networkId: SERVERS }), SECOND],
+    [[network('fd00::/64'), record('vip', 'AAAA', 'FD00:0::1')], allocate(3), 'fd00::2'],
+    [[low], allocate(1, { count: 4 }), '10.0.0.3'],
+    [[low], allocate(1, { prefixLength: 31 }), '10.0.0.4'],
+    [[], allocate(SERVERS, { prefixLength: 32 }), SECOND],
+    [[], allocate(SERVERS, { ip: FIRST }), FIRST],
+  ]
+  for (const [commands, request, expected] of cases)
+    t.equal(ipOf(prepared([byRecord, ...commands]), request), expected, JSON.stringify(request))
+})
+
+t.test('subnets and regions avoid it, as their previews say', async t => {
+  const world = prepared([record('low', 'A', '10.0.0.2'), record('far', 'A', '10.0.2.7')])
+  const [preview] = world.ledger.plan.nextFreeBlocks(1, 9).filter(one => one.prefixLength <= 30)
+  t.same([preview?.first, world.network(childNetwork(1, 30)).first], [0x0a000004n, 0x0a000004n])
+  t.equal(world.ledger.regions().nextRegion('India')?.first, 0x0a000300n)
+})
+
+t.test('if only referenced addresses are left, the refusal counts them', async t => {
+  const among = { ids: [SERVERS], filter: null }
+  const links = [pool('links', 'fd00::/112'), record('vip', 'AAAA', 'fd00::ffff')]
+  const one = { referenced: '1' }
+  const cases: [Command[], Command, string, Skipped][] = [
+    [[allocate(SERVERS)], allocate(SERVERS), 'no-space', one],
+    [[], allocate(SERVERS, { count: 2 }), 'no-space', one],
+    [[], { ...allocate(0, { count: 2 }), among }, 'networks-full', one],
+    [[range(SERVERS, FIRST, FIRST)], moveHost(1, { rangeId: 2 }), 'range-full', one],
+    [links, block('links', 112), 'pool-exhausted', one],
+    [
+      [serve(SERVERS, { dnsServers: [SECOND] })],
+      allocate(SERVERS),
+      'no-space',
+      { ...one, equipment: '1' },
+    ],
+  ]
+  for (const [commands, request, code, skipped] of cases)
+    t.has(prepared([byRecord, ...commands]).refusal(request), { code, skipped }, code)
+})
+
 t.test(
-  'ranges, filters, moves and IPv6 avoid it, but runs and explicit requests do not',
+  'under command version 20, a move warns once if it takes the address that its own host names',
   async t => {
-    const among = { ids: [], filter: { ...ANY_NETWORK, role: 'servers' } }
-    const cases: [Command[], Command, string][] = [
-      [[range(SERVERS, FIRST, SECOND)], allocate(0, { rangeId: 2 }), SECOND],
-      [[range(SERVERS, FIRST, FIRST)], allocate(0, { rangeId: 2 }), FIRST],
-      [[range(SERVERS, SECOND, SECOND)], allocate(SERVERS), FIRST],
-      [[serve(SERVERS, { dnsServers: [SECOND] })], allocate(SERVERS), FIRST],
-      [[], { ...allocate(0), among }, SECOND],
-      [[], moveHost(1, { networkId: SERVERS }), SECOND],
-      [[network('fd00::/64'), record('vip', 'AAAA', 'FD00:0::1')], allocate(3), 'fd00::2'],
-      [[], allocate(SERVERS, { count: 2 }), FIRST],
-      [[], allocate(SERVERS, { ip: FIRST }), FIRST],
-    ]
-    for (const [commands, request, expected] of cases)
-      t.equal(ipOf(prepared([byRecord, ...commands]), request), expected, JSON.stringify(request))
+    const warning = { code: 'referenced-address-chosen', ip: FIRST, kind: 'host' }
+    const warningsOf = (references: readonly Command[], version = CHOSEN_LAST_VERSION) => {
+      const world = prepared(
+        [range(SERVERS, FIRST, FIRST), ...references],
+        new World(true, version),
+      )
+      const outcome = world.run(moveHost(1, { rangeId: 2 }))
+      return outcome.ok ? (outcome.warnings ?? []) : outcome.refusal
+    }
+    t.strictSame(warningsOf([byHost]), [{ ...warning, referrer: '10.0.0.9' }])
+    t.strictSame(warningsOf([byScope]), [{ ...warning, kind: 'scope', referrer: '10.0.0.0/24' }])
+    t.strictSame(warningsOf([byHost], 19), [])
   },
 )
-
-t.test('a move warns once if it takes the address that its own host names', async t => {
-  const warning = { code: 'referenced-address-chosen', ip: FIRST, kind: 'host' }
-  const warningsOf = (references: readonly Command[], version = COMMAND_VERSION) => {
-    const world = prepared([range(SERVERS, FIRST, FIRST), ...references], new World(true, version))
-    const outcome = world.run(moveHost(1, { rangeId: 2 }))
-    return outcome.ok ? (outcome.warnings ?? []) : outcome.refusal
-  }
-  t.strictSame(warningsOf([byHost]), [{ ...warning, referrer: '10.0.0.9' }])
-  t.strictSame(warningsOf([byScope]), [{ ...warning, kind: 'scope', referrer: '10.0.0.0/24' }])
-  t.strictSame(warningsOf([byHost], 19), [])
-})
 
 t.test('the hosts of a region avoid it', async t => {
   const world = prepared([
@@ -137,7 +177,7 @@ t.test('the hosts of a region avoid it', async t => {
   })
 })
 
-t.test('the last address comes with a warning that names only a visible referrer', async t => {
+t.test('under command version 20, the warning names only a visible referrer', async t => {
   const warning = { code: 'referenced-address-chosen', ip: FIRST }
   const cases = [
     [byRecord, 'record', 'vip.corp.example'],
@@ -145,12 +185,12 @@ t.test('the last address comes with a warning that names only a visible referrer
     [byHost, 'host', '10.0.0.9'],
   ] as const
   for (const [reference, kind, referrer] of cases) {
-    const world = prepared([reference])
+    const world = prepared([reference], new World(true, CHOSEN_LAST_VERSION))
     t.equal(firstWarning(world.run(allocate(SERVERS))), undefined)
     t.strictSame(firstWarning(world.run(allocate(SERVERS))), { ...warning, kind, referrer })
     const members = prepared(
       [reference, allocate(SERVERS), grant(MIA, 'allocate', '10.0.1.0/30')],
-      worldOfMembers(),
+      worldOfMembers(new World(true, CHOSEN_LAST_VERSION)),
     )
     t.strictSame(firstWarning(new Caller(members, MIA).run(allocate(SERVERS))), warning)
   }
@@ -180,10 +220,10 @@ t.test('a /128 block avoids it by the strategy of its pool, as the preview says'
   }
 })
 
-t.test('a block that has a referenced address warns, from command version 20', async t => {
+t.test('under command version 20, a block that has a referenced address warns', async t => {
   const single = allocate(SERVERS, { prefixLength: 32 })
   const referrer = { kind: 'record', referrer: 'vip.corp.example' }
-  const world = prepared([byRecord])
+  const world = prepared([byRecord], new World(true, CHOSEN_LAST_VERSION))
   t.equal(ipOf(world, single), SECOND)
   t.strictSame(firstWarning(world.run(single)), {
     code: 'referenced-address-chosen',
@@ -191,12 +231,15 @@ t.test('a block that has a referenced address warns, from command version 20', a
     ...referrer,
   })
   const links = [pool('links', 'fd00::/64'), record('vip', 'AAAA', 'fd00::ffff')]
-  t.strictSame(firstWarning(prepared(links).run(block('links', 112))), {
-    code: 'referenced-address-in-block',
-    cidr: 'fd00::/112',
-    ip: 'fd00::ffff',
-    ...referrer,
-  })
+  t.strictSame(
+    firstWarning(prepared(links, new World(true, CHOSEN_LAST_VERSION)).run(block('links', 112))),
+    {
+      code: 'referenced-address-in-block',
+      cidr: 'fd00::/112',
+      ip: 'fd00::ffff',
+      ...referrer,
+    },
+  )
   const older = prepared([byRecord, ...links], new World(true, 19))
   t.equal(ipOf(older, single), FIRST)
   t.equal(firstWarning(older.run(block('links', 112))), undefined)
@@ -216,5 +259,5 @@ t.test('the lookup lists every kind of reference within the VRF', async t => {
 t.test('a ledger that is loaded from SQLite makes the same choices', async t => {
   const world = mirrorToSqlite(t, new World(false))
   world.apply(world.request(GENESIS, { version: COMMAND_VERSION }))
-  prepared([byHost, record('vip', 'A', SECOND), allocate(SERVERS), allocate(SERVERS)], world)
+  prepared([byHost, record('vip', 'A', '10.0.0.1'), allocate(SERVERS), allocate(1)], world)
 })

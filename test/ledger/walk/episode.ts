@@ -55,6 +55,7 @@ import { rehearsalOf, Twin, watchRehearsal } from './twin.js'
 import { InventoryJudge } from './undo/inventory-judge.js'
 import { LimitJudge } from './undo/limit-judge.js'
 import { SiteNameJudge } from './undo/site-name-judge.js'
+import { watchChoices } from './unused-judge.js'
 import { VrfJudge } from './vrfs/vrf-judge.js'
 
 /** A request with its place in the log. */
@@ -229,7 +230,8 @@ export class Episode {
   }
 
   /** The rules that are judged by a command's changes. Under earlier command versions, the ledger does not obey them. */
-  #watchChanges({ command, version, revision }: Step): () => void {
+  #watchChanges(step: Step): () => void {
+    const { command, version, revision } = step
     const isJudged = version >= RESTORE_VERSION
     const caller = isJudged ? this.judge.lastCaller : null
     const judges = [
@@ -238,6 +240,7 @@ export class Episode {
       this.siteNames.watch(command, isJudged),
       this.vrfs.watch(command, version),
       this.sources.watch(command),
+      watchChoices(this.ledger, this.reads, step),
     ]
     return () => {
       const changes = this.#rows.changesOf(revision)

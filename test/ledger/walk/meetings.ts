@@ -15,7 +15,7 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   'networks-full': ['allocation.create', 'network.create'],
   'a referenced address was skipped in a network': ['allocation.create', 'allocation.move', 'bulk'],
   'a referenced address was skipped in a range': ['allocation.create', 'allocation.move'],
-  'a referenced address was the last resort': ['allocation.create', 'allocation.move'],
+  'only used addresses were left': ['allocation.create', 'allocation.move'],
   'range-full': ['allocation.create'],
   'run-is-open': ['allocation.restore'],
   'vlan-in-use': ['number.release', 'number-pool.delete'],

@@ -1,18 +1,20 @@
-// Refers to the lowest free addresses of a network or range, changes something, and then allocates there.
+// Refers to the lowest free addresses of a network or range, changes something, and then leaves a choice there.
 // Random records and settings seldom name exactly the address that would be chosen next.
 import {
+  ANY_NETWORK,
   addressBits,
   type Command,
   DEFAULT_VRF_ID,
   dhcpOf,
   formatAddress,
+  formatCidr,
   type Network,
   NO_BOOT,
   type TransactionStep,
 } from '../../../src/ledger/index.js'
 import { rule, setScope } from '../dhcp-scopes.js'
 import { move } from '../reshaping.js'
-import { allocate, block, moveHost } from '../world.js'
+import { allocate, block, childNetwork, moveHost, release } from '../world.js'
 import type { Draw } from './draw.js'
 import { drawCommand } from './generators.js'
 import { anyMac } from './host-generators.js'
@@ -61,6 +63,34 @@ export function* referenceStory(newDraw: () => Draw): Generator<Command> {
     const moved = moveHost(draw.id(newDraw().liveAllocations()), target)
     yield draw.oneOf<Command[]>(next, next, nextBlock, moved, { type: 'bulk', steps: [next, next] })
   }
+  const parentCidr = formatCidr({ ...network, first: 0n, prefixLength: 0 })
+  yield draw.oneOf<Command[]>(
+    allocate(network.id, { count: 2 }),
+    childNetwork(network.id, addressBits(network.family) - 2),
+    { ...allocate(0), among: { ids: [], filter: { ...ANY_NETWORK, vrf, parentCidr } } },
+  )
+  yield* reuseStory(newDraw(), vrf, next, target)
+}
+
+/** Frees an address that the command itself or a scan knows to be in use, and asks for the next free one. */
+function* reuseStory(
+  draw: Draw,
+  vrf: string,
+  next: Command<'allocation.create'>,
+  target: Partial<Command<'allocation.move'>>,
+): Generator<Command> {
+  const hosts = draw.liveAllocations().filter(({ networkId }) => networkId === next.networkId)
+  const host = draw.pick(hosts)
+  if (host === undefined) return
+  if (draw.chance(0.6)) {
+    const leaving = draw.oneOf<Step[]>(release(host.id), moveHost(host.id, target))
+    return yield { type: 'transaction', steps: [leaving, next] }
+  }
+  const ip = formatAddress(host.family, host.first)
+  const sightings = [{ ip, mac: null, source: draw.oneOf('ping', 'snmp') }] as const
+  yield { type: 'sightings.record', vrf, sightings, scanned: [] }
+  yield release(host.id)
+  yield next
 }
 
 function referenceTo(draw: Draw, { family, vrfId }: Network, ip: string): Step {

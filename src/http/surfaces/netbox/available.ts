@@ -145,7 +145,7 @@ function addressesIn(
 }
 
 function listPrefixes({ id, family }: Network, limit: number, { reads }: Context) {
-  return reads.plan.freeBlocks(id, limit).map(cidr => ({ family, prefix: formatCidr(cidr) }))
+  return reads.plan.nextFreeBlocks(id, limit).map(cidr => ({ family, prefix: formatCidr(cidr) }))
 }
 
 /** Responds with a plain array, without pagination. */

@@ -1,5 +1,7 @@
 // Chooses the network for a command that offers several. Writes nothing.
 import { isFailure, statusOf } from '../../../lib/index.js'
+import { UNUSED_CHOICE_VERSION } from '../../declarations/command-versions.js'
+import type { Family } from '../../space/address/family.js'
 import { type NetworkNode, offeredSpace } from '../../space/networks/network-node.js'
 import { refuseUngranted } from '../access/command-scopes.js'
 import { knownPlaceOf } from '../access/touch.js'
@@ -10,14 +12,16 @@ import type { Command } from '../commands.js'
 import { type Refused, refuse } from '../decision.js'
 import { type Purpose, READS_MAX, readsSpent, spendReads, trySpendReads } from '../read-budget.js'
 import { type Offer, offerOf, TOO_MANY } from './candidate-networks.js'
-import { NETWORKS_EXAMINED_MAX, type NetworkChoice } from './terms.js'
+import { onlyGroupsOthers } from './grouping.js'
+import { NETWORKS_EXAMINED_MAX, type NetworkChoice, type Skipped } from './terms.js'
+import { sumOfSkipped } from './uses.js'
 
 export type Wish<Plain extends Command> = {
   readonly kind: 'allocation' | 'network'
   readonly holder: string | undefined
   /** For a refusal: `1` or `/28`. */
   readonly wanted: string
-  /** A refusal if it has room that cannot be had now. */
+  /** A refusal if it has room that cannot be had now; see `obstacleOf`. */
   hasRoom(node: NetworkNode): boolean | Refused
   /** The command as it would be with that one network. */
   naming(node: NetworkNode): Plain
@@ -26,6 +30,13 @@ export type Wish<Plain extends Command> = {
 /** Most holders have one thing in each family, so few rows are read at first. */
 const HOLDING_PAGES = [4, 32, NETWORKS_EXAMINED_MAX]
 const SCAN_TOO_LONG = refuse({ code: 'too-many-networks', max: READS_MAX })
+
+/** For `hasRoom`: false if the refusal says no more than that the network is too full or too small. */
+export function obstacleOf(refused: Refused): Refused | false {
+  const { refusal } = refused
+  if (refusal.code === 'no-space') return refusal.skipped !== undefined && refused
+  return !['larger-than-network', 'network-exists', 'invalid'].includes(refusal.code) && refused
+}
 
 /** @returns the command for the chosen network, checked against the caller's grants */
 export function inFirstWithRoom<Plain extends Command>(
@@ -49,23 +60,34 @@ export function inFirstWithRoom<Plain extends Command>(
   const isNotFull = (node: NetworkNode) =>
     wish.kind === 'network' || offeredSpace(node).freeCount > 0n
   const offered: NetworkNode[] = []
+  const isOpen = opennessFor(context, choice, wish)
   let obstacle: Refused | null = null
+  let skipped: Skipped | null = null
   const commandFor = (node: NetworkNode): Plain | null => {
     const room = wish.hasRoom(node)
     if (room === false) return null
+    if (room !== true && room.refusal.code === 'no-space') {
+      skipped = sumOfSkipped(skipped, room.refusal.skipped ?? {})
+      return null
+    }
     const command = wish.naming(node)
     const refused = refuseUngranted(context, command) ?? (room === true ? null : room)
     obstacle ??= refused
     return refused === null ? command : null
   }
-  for (const round of offer.wider === undefined ? [offer] : [offer, offer.wider]) {
+  for (const { round, family } of roundsOf(context, offer, choice, wish)) {
+    // A host that usually gets IPv4 must not get IPv6 because IPv4 is full.
+    if (family === 6 && round === offer && offered.some(isOpen)) break
     const wasTried = (node: NetworkNode) => round !== offer && offer.test.matches(node)
     const isOffered = (node: NetworkNode) =>
-      round.test.matches(node) && !wasTried(node) && isGranted(node)
+      (family === null || node.network.family === family) &&
+      round.test.matches(node) &&
+      !wasTried(node) &&
+      isGranted(node)
     const examined = round.examined()
     if (examined !== null) {
       for (const node of examined.filter(isNotFull).sort(round.order)) {
-        const command = isOffered(node) && isOpen(node, wish.kind) && commandFor(node)
+        const command = isOffered(node) && isOpen(node) && commandFor(node)
         if (command) return command
       }
       offered.push(...examined.filter(isOffered))
@@ -75,11 +97,12 @@ export function inFirstWithRoom<Plain extends Command>(
     if (round.scan === undefined || !holdings.isComplete) return obstacle ?? TOO_MANY
     let tried = 0
     for (const node of round.scan()) {
+      if (family === 4 && node.network.family === 6) break
       spendReads(context, 'networks', 1)
       if (readsSpent(context, 'networks') > READS_MAX) return obstacle ?? SCAN_TOO_LONG
       if (!isOffered(node)) continue
       offered.push(node)
-      if (!isNotFull(node) || !isOpen(node, wish.kind)) continue
+      if (!isNotFull(node) || !isOpen(node)) continue
       tried += 1
       if (tried > NETWORKS_EXAMINED_MAX) return obstacle ?? TOO_MANY
       const command = commandFor(node)
@@ -87,10 +110,15 @@ export function inFirstWithRoom<Plain extends Command>(
     }
   }
   if (obstacle !== null) return obstacle
-  const networks = offered.filter(node => isOpen(node, wish.kind)).length
+  const networks = offered.filter(isOpen).length
   return networks === 0
     ? refuse({ code: 'no-network-matches', passedOver: offered.length })
-    : refuse({ code: 'networks-full', networks, wanted: wish.wanted })
+    : refuse({
+        code: 'networks-full',
+        networks,
+        wanted: wish.wanted,
+        ...(skipped !== null && { skipped }),
+      })
 }
 
 export type Candidates = {
@@ -120,8 +148,9 @@ export function pairCandidatesOf(
   const holdings = holdingsOf(context, wish, examined, 'pairs')
   const home = homeOfHolder(context, offer, holdings.rows, wish.kind, isGranted)
   if (home !== null) return { nodes: [home], isUsable: () => true }
+  const isOpen = opennessFor(context, choice, wish)
   const isEligible = (node: NetworkNode): boolean =>
-    offeredSpace(node).freeCount > 0n && isOpen(node, wish.kind) && isGranted(node)
+    offeredSpace(node).freeCount > 0n && isOpen(node) && isGranted(node)
   return {
     nodes: offeredInOrder(context, offer, isEligible, holdings.isComplete),
     isUsable: node =>
@@ -147,11 +176,48 @@ function* offeredInOrder(
   }
 }
 
-function isOpen(node: NetworkNode, kind: Wish<Command>['kind']): boolean {
-  const status = statusOf(node.network.tags)
-  if (status === 'reserved' || status === 'deprecated' || checkMayAllocate(node) !== null)
-    return false
-  return status !== 'container' || kind === 'network'
+type Round = { readonly round: Offer; readonly family: Family | null }
+
+/** Networks that only inherit the filter's label come after the others. For a host, all of IPv4 comes before IPv6. */
+function roundsOf(
+  context: CommandContext,
+  offer: Offer,
+  choice: NetworkChoice,
+  wish: Wish<Command>,
+): Round[] {
+  const { wider } = offer
+  const isByFamily = choice.filter?.family === null && isHostByFilter(context, choice, wish)
+  const rounds: Round[] = []
+  for (const family of isByFamily ? ([4, 6] as const) : [null]) {
+    rounds.push({ round: offer, family })
+    if (wider !== undefined) rounds.push({ round: wider, family })
+  }
+  return rounds
+}
+
+/** A list of networks, or a filter with a CIDR, names the network deliberately. */
+function isHostByFilter(
+  { version }: CommandContext,
+  { filter }: NetworkChoice,
+  { wanted }: Wish<Command>,
+): boolean {
+  return version >= UNUSED_CHOICE_VERSION && filter?.cidr === null && !wanted.startsWith('/')
+}
+
+/** @returns a test of whether a network may supply the request, however full it is */
+function opennessFor(
+  context: CommandContext,
+  choice: NetworkChoice,
+  wish: Wish<Command>,
+): (node: NetworkNode) => boolean {
+  const skipsGroups = isHostByFilter(context, choice, wish)
+  return node => {
+    const status = statusOf(node.network.tags)
+    if (status === 'reserved' || status === 'deprecated' || checkMayAllocate(node) !== null)
+      return false
+    if (status === 'container') return wish.kind === 'network'
+    return !skipsGroups || !onlyGroupsOthers(node)
+  }
 }
 
 /** The offered network in which the holder has something already, whatever its status is now. */

@@ -36,8 +36,23 @@ export const ANY_NETWORK: NetworkFilter = {
 export const NetworkChoice = record({ ids: numbers, filter: maybe(part(NetworkFilter)) })
 export type NetworkChoice = RecordOf<typeof NetworkChoice>
 
+/** Why automatic choice skips a free address. */
+export type UseReason = 'referenced' | 'equipment' | 'seen' | 'freed'
+
+/** How many free addresses were skipped for each reason. The counts are texts, because they can exceed 2^53. */
+export type Skipped = { readonly [Reason in UseReason]?: string }
+
+export function totalOfSkipped(skipped: Skipped): bigint {
+  return Object.values(skipped).reduce((sum, count) => sum + BigInt(count), 0n)
+}
+
 /** The counts are of networks in which the caller may allocate. */
 export type ChoiceRefusal =
   | { readonly code: 'no-network-matches'; readonly passedOver: number }
-  | { readonly code: 'networks-full'; readonly networks: number; readonly wanted: string }
+  | {
+      readonly code: 'networks-full'
+      readonly networks: number
+      readonly wanted: string
+      readonly skipped?: Skipped
+    }
   | { readonly code: 'too-many-networks'; readonly max: number }

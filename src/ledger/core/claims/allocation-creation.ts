@@ -8,7 +8,7 @@ import type { CreateAllocationCommand } from '../../features/allocations/command
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { readTags } from '../catalogue/tags.js'
 import { checkTtl } from '../checks.js'
-import { inFirstWithRoom, type Wish } from '../choice/first-with-room.js'
+import { inFirstWithRoom, obstacleOf, type Wish } from '../choice/first-with-room.js'
 import { warnOfChosenParent } from '../choice/parent-warning.js'
 import type { NetworkChoice } from '../choice/terms.js'
 import type { CommandContext } from '../command-context.js'
@@ -98,7 +98,8 @@ export function allocationWish(
     wanted: 'count' in place ? String(place.count) : `/${place.prefixLength}`,
     hasRoom: node => {
       const chosen = chooseAddresses(context, node, place)
-      return !isFailure(chosen) && (checkNoLostLease(context, node, chosen) ?? true)
+      if (isFailure(chosen)) return obstacleOf(chosen)
+      return checkNoLostLease(context, node, chosen) ?? true
     },
     naming: ({ network }) => ({ ...command, networkId: network.id }),
   }

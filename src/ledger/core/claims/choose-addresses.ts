@@ -1,40 +1,21 @@
 // Chooses an allocation's addresses: the ones requested, or free ones of the requested size.
 
 import { isFailure } from '../../../lib/index.js'
-import { BLOCK_REFERENCE_VERSION } from '../../declarations/command-versions.js'
 import type { CreateAllocationCommand } from '../../features/allocations/commands.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
-import { addressBits } from '../../space/address/family.js'
 import {
-  type AddressRange,
   type Cidr,
-  hostBits,
   isSingleAddress,
   networkRange,
   rangeContains,
-  rangeSize,
-  rangesOverlap,
 } from '../../space/address/range.js'
-import { childrenIn, type NetworkNode, offeredSpace } from '../../space/networks/network-node.js'
-import {
-  countOffered,
-  firstFreeHostAddress,
-  firstFreeHostRange,
-} from '../../space/networks/usable-space.js'
-import { type Chooser, chooseOutsideGrants } from '../access/granted-space.js'
-import { checkPrefixLength, readAddress } from '../checks.js'
+import { childrenIn, type NetworkNode } from '../../space/networks/network-node.js'
+import { readAddress } from '../checks.js'
+import { chooseNextFree } from '../choice/next-free.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused, refuse } from '../decision.js'
-import { equipmentIn, gapsIn, openStretches, passedOver } from '../dhcp/passed-over.js'
+import { equipmentIn, gapsIn, passedOver } from '../dhcp/passed-over.js'
 import type { Allocation } from '../entities.js'
-import {
-  type Choosable,
-  choosableInNetwork,
-  choosableInRange,
-  isChosenLast,
-  type StateAndVersion,
-  unreferencedOf,
-} from '../references/chosen-last.js'
 import {
   addressTaken,
   checkAddressInNetwork,
@@ -46,7 +27,6 @@ import {
 } from './address-holders.js'
 import { keptIn, lowestTaken } from './import-reservations.js'
 import { nodeForAddress } from './outside.js'
-import { namedRange } from './range-places.js'
 import type { Reservation } from './reservation.js'
 
 /** The chosen addresses: usable ones in a network, or a block of its pool. */
@@ -55,7 +35,7 @@ export type ChosenAddresses = Pick<Allocation, 'first' | 'last' | 'kind' | 'pref
   readonly reservation?: Reservation
   /** The import reservations inside a run that the caller specified. They end when the run is allocated. */
   readonly kept?: readonly Reservation[]
-  /** Set if a DNS record or DHCP setting refers to the automatically chosen address, or to one in the chosen block. */
+  /** Set before command version 21 if a DNS record or DHCP setting refers to an automatically chosen address. */
   readonly isReferenced?: boolean
 }
 
@@ -107,8 +87,7 @@ export function namedAddress(place: CreateAllocationCommand['place']): string | 
 
 /**
  * Chooses the addresses for a request, without allocating them. The search for free addresses skips those that are free
- * in the ledger but may be in use: the addresses of DHCP equipment, such as routers, and the ranges whose leases may
- * have been lost in a restore.
+ * in the ledger but in use, and the ranges whose leases may have been lost in a restore.
  */
 export function chooseAddresses(
   context: CommandContext,
@@ -125,180 +104,6 @@ export function chooseAddresses(
   // After a restore, the only free addresses may be in ranges that may have lost leases. Choosing one of them makes
   // `checkNoLostLease` refuse with `scope-unsure`, which explains the problem better than `no-space` would.
   return chooseNextFree(context, node, place, equipmentIn(context, node))
-}
-
-type NextFreeRequest =
-  | { readonly rangeId: number }
-  | { readonly count: number }
-  | { readonly prefixLength: number }
-
-/**
- * Picks the next free address, run or block. For a single address, it prefers one that no DNS record or DHCP setting
- * refers to, because a new host at a referenced address would receive traffic that is meant for another.
- * @param skipped the addresses to avoid, sorted by first address
- */
-function chooseNextFree(
-  context: CommandContext,
-  node: NetworkNode,
-  place: NextFreeRequest,
-  skipped: readonly AddressRange[],
-): ChosenAddresses | Refused {
-  if ('rangeId' in place) return chooseInRange(context, place.rangeId, skipped)
-  if ('prefixLength' in place) return chooseFreeBlock(context, node, place.prefixLength, skipped)
-  const lowest = chooseLowest(node, place, skipped)
-  if (isFailure(lowest) || lowest.kind === 'run') return lowest
-  return isReferenced(context, node, lowest.first)
-    ? avoidReferenced(context, choosableInNetwork(node, skipped), lowest)
-    : lowest
-}
-
-/** A network that is later created in the block must not fall under somebody else's grant. */
-function chooseFreeBlock(
-  context: Chooser,
-  node: NetworkNode,
-  prefixLength: number,
-  skipped: readonly AddressRange[],
-): ChosenAddresses | Refused {
-  return chooseOutsideGrants(context, node, prefixLength, () => {
-    const lowest = chooseLowest(node, { prefixLength }, skipped)
-    return isFailure(lowest) ? lowest : respectReferences(context, node, lowest, skipped)
-  })
-}
-
-/** Replaces a referenced /32 or /128 if an unreferenced one is free. A larger block is only marked for its warning. */
-function respectReferences(
-  context: StateAndVersion,
-  node: NetworkNode,
-  block: ChosenAddresses,
-  skipped: readonly AddressRange[],
-): ChosenAddresses {
-  if (context.version < BLOCK_REFERENCE_VERSION) return block
-  const { vrfId, family } = node.network
-  const [referenced] = context.state.references.addresses.within(vrfId, family, block)
-  if (referenced === undefined) return block
-  const other = block.first === block.last ? unreferencedForBlock(context, node, skipped) : null
-  return other === null ? { ...block, isReferenced: true } : { ...block, first: other, last: other }
-}
-
-function unreferencedForBlock(
-  context: StateAndVersion,
-  node: NetworkNode,
-  skipped: readonly AddressRange[],
-): bigint | null {
-  const { network, space, choice } = node
-  if (choice !== null)
-    return context.state.references.addresses.chooseUnreferenced(network, space, choice)
-  const [free] = unreferencedOf(context, choosableInNetwork(node, skipped))
-  return free?.first ?? null
-}
-
-function isReferenced(context: CommandContext, { network }: NetworkNode, value: bigint): boolean {
-  return isChosenLast(context, network.vrfId, { family: network.family, value })
-}
-
-/** Replaces the lowest free address, which is referenced, with the lowest unreferenced one if there is any. */
-function avoidReferenced(
-  context: CommandContext,
-  choosable: Choosable,
-  lowest: ChosenAddresses,
-): ChosenAddresses {
-  const [free] = unreferencedOf(context, choosable)
-  return free === undefined ? { ...lowest, isReferenced: true } : singleAddress(free.first)
-}
-
-function singleAddress(value: bigint): ChosenAddresses {
-  return { first: value, last: value, kind: 'address', prefixLength: null }
-}
-
-/** Picks the lowest free run or block. Only if that overlaps `skipped` does it scan the free intervals one by one. */
-function chooseLowest(
-  node: NetworkNode,
-  place: Exclude<NextFreeRequest, { readonly rangeId: number }>,
-  skipped: readonly AddressRange[],
-): ChosenAddresses | Refused {
-  const lowest =
-    'count' in place ? chooseRun(node, place.count) : chooseBlock(node, place.prefixLength)
-  if (skipped.length === 0 || isFailure(lowest) || !skipped.some(one => rangesOverlap(one, lowest)))
-    return lowest
-  // In a pool, the placement strategy's choice of block is final, even if the block contains skipped addresses.
-  if (lowest.kind === 'block' && node.choice !== null) return lowest
-  const size = rangeSize(lowest)
-  const alignment = lowest.kind === 'block' ? size : 1n
-  let freeCount = 0n
-  for (const interval of openStretches(node, skipped)) {
-    const first = ((interval.first + alignment - 1n) / alignment) * alignment
-    if (first + size - 1n <= interval.last) return { ...lowest, first, last: first + size - 1n }
-    freeCount += rangeSize(interval)
-  }
-  return noSpace(node, 'count' in place ? String(size) : `/${place.prefixLength}`, freeCount)
-}
-
-function chooseInRange(
-  context: CommandContext,
-  id: number,
-  skipped: readonly AddressRange[],
-): ChosenAddresses | Refused {
-  const place = context.space.ranges.get(id)
-  if (place === null) return refuse({ code: 'range-not-found', id })
-  const choosable = choosableInRange(context, place, skipped)
-  const [free] = choosable.from(place.range.first)
-  if (free === undefined) return refuse({ code: 'range-full', ...namedRange(place.range) })
-  const lowest = singleAddress(free.first)
-  return isReferenced(context, place.node, free.first)
-    ? avoidReferenced(context, choosable, lowest)
-    : lowest
-}
-
-/** Picks the lowest `count` consecutive free addresses (a "run"). */
-function chooseRun(node: NetworkNode, count: number): ChosenAddresses | Refused {
-  if (count === 1) {
-    const first = firstFreeHostAddress(node)
-    if (first === null) return noSpace(node, '1', countOffered(node))
-    return singleAddress(first)
-  }
-  if (!Number.isSafeInteger(count) || count < 1) {
-    return invalid('count', count, 'must be a whole number above 0')
-  }
-  const size = BigInt(count)
-  if (size > node.usableSize) {
-    const figures = { wanted: String(count), size: String(node.usableSize) }
-    return refuse({ code: 'larger-than-network', ...figures })
-  }
-  const first = firstFreeHostRange(node, size)
-  if (first === null) return noSpace(node, String(count), countOffered(node))
-  return { first, last: first + size - 1n, kind: 'run', prefixLength: null }
-}
-
-function chooseBlock(node: NetworkNode, prefixLength: number): ChosenAddresses | Refused {
-  const { family, prefixLength: networkLength } = node.network
-  const refused = checkPrefixLength(prefixLength, addressBits(family))
-  if (refused !== null) return refused
-  if (prefixLength < networkLength) {
-    const figures = { wanted: `/${prefixLength}`, size: `/${networkLength}` }
-    return refuse({ code: 'larger-than-network', ...figures })
-  }
-  return (
-    findFreeBlock(node, prefixLength) ??
-    noSpace(node, `/${prefixLength}`, offeredSpace(node).freeCount)
-  )
-}
-
-/** The block that a pool allocates next. The refusal is `no-space` if none of that length is free. */
-export function choosePoolBlock(
-  context: Chooser,
-  node: NetworkNode,
-  prefixLength: number,
-): ChosenAddresses | Refused {
-  return chooseFreeBlock(context, node, prefixLength, [])
-}
-
-/** Finds a free block: by the pool's strategy (`choice`), or the lowest if there is no pool. null if there is none. */
-function findFreeBlock(node: NetworkNode, prefixLength: number): ChosenAddresses | null {
-  const { choice, network } = node
-  const sizeLog2 = hostBits(network.family, prefixLength)
-  const first = choice === null ? offeredSpace(node).firstBlock(sizeLog2) : choice.choose(sizeLog2)
-  if (first === null) return null
-  return { first, last: first + (1n << BigInt(sizeLog2)) - 1n, kind: 'block', prefixLength }
 }
 
 /**
@@ -370,9 +175,4 @@ function chooseRange(
   if (value === null) return { first, last, kind, prefixLength: null, kept }
   const address = { family: from.family, value }
   return checkAddressInNetwork(context, node.network, address) ?? addressTaken(context, node, value)
-}
-
-function noSpace(node: NetworkNode, wanted: string, free: bigint): Refused {
-  const networkId = node.network.id
-  return refuse({ code: 'no-space', networkId, wanted, free: String(free) })
 }

@@ -3,10 +3,12 @@
 import { type Address, parseAddress } from '../../space/address/address-text.js'
 import type { Family } from '../../space/address/family.js'
 import { type AddressRange, networkRange } from '../../space/address/range.js'
-import type { BlockChoice } from '../../space/free-space/block-choice.js'
-import { CommonFreeChoice } from '../../space/free-space/common-free-choice.js'
+import { CommonFreeChoice, type Supply } from '../../space/free-space/common-free-choice.js'
 import { CommonFreeSearch } from '../../space/free-space/common-free-search.js'
+import { firstTakenIn } from '../../space/free-space/free-intervals.js'
 import { FreeSpace } from '../../space/free-space/free-space.js'
+
+export type VrfFamily = { readonly vrfId: number; readonly family: Family }
 
 type AddressSet = {
   /** Stored as the complement, so that one lookup skips a whole run of referenced addresses. */
@@ -24,6 +26,12 @@ export class ReferencedAddresses {
     return this.#byVrf[family].get(vrfId)?.unreferenced.isFree(value, value) === false
   }
 
+  /** The lowest run of referenced addresses in the range. */
+  firstIn({ vrfId, family }: VrfFamily, range: AddressRange): AddressRange | null {
+    const set = this.#byVrf[family].get(vrfId)
+    return set === undefined ? null : firstTakenIn(set.unreferenced, range)
+  }
+
   /** The runs of referenced addresses in the range, in address order. */
   *within(vrfId: number, family: Family, { first, last }: AddressRange): Generator<AddressRange> {
     const set = this.#byVrf[family].get(vrfId)
@@ -37,7 +45,7 @@ export class ReferencedAddresses {
 
   /** The lowest run of addresses in the range that are free in `space` and not referenced. */
   firstUnreferenced(
-    { vrfId, family }: { readonly vrfId: number; readonly family: Family },
+    { vrfId, family }: VrfFamily,
     space: FreeSpace,
     range: AddressRange,
   ): AddressRange | null {
@@ -45,14 +53,10 @@ export class ReferencedAddresses {
     return this.#search.first(space, unreferenced ?? space, range)
   }
 
-  /** The address that a pool's strategy chooses if the referenced addresses count as taken. */
-  chooseUnreferenced(
-    { vrfId, family }: { readonly vrfId: number; readonly family: Family },
-    space: FreeSpace,
-    choice: BlockChoice,
-  ): bigint | null {
+  /** The supply as it would be if the referenced addresses were taken. */
+  unreferencedPartOf({ vrfId, family }: VrfFamily, supply: Supply): Supply {
     const unreferenced = this.#byVrf[family].get(vrfId)?.unreferenced
-    return unreferenced ? this.#choice.choose(space, choice, unreferenced) : choice.choose(0)
+    return unreferenced ? this.#choice.without(supply, unreferenced) : supply
   }
 
   /** Adds or removes one reference. Text that is not an address is ignored. */

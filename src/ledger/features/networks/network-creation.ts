@@ -1,10 +1,10 @@
 // Creates a network with all its fields, at a given CIDR or in the lowest free block of another.
 
 import { isFailure } from '../../../lib/index.js'
-import { chooseOutsideGrants } from '../../core/access/granted-space.js'
 import { readTags } from '../../core/catalogue/tags.js'
 import { checkHoldHours, checkPrefixLength } from '../../core/checks.js'
-import { inFirstWithRoom } from '../../core/choice/first-with-room.js'
+import { inFirstWithRoom, obstacleOf } from '../../core/choice/first-with-room.js'
+import { chooseSubnet } from '../../core/choice/next-free.js'
 import { heldBy } from '../../core/claims/holder.js'
 import { checkHolder, heldNetwork } from '../../core/claims/holders.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -14,9 +14,6 @@ import { resolveVrfCidr, type VrfCidr } from '../../core/vrf-cidr.js'
 import { GATEWAY_END_VERSION } from '../../declarations/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'
-import { type Cidr, hostBits } from '../../space/address/range.js'
-import { offeredSpace, withEdgesFree } from '../../space/networks/network-node.js'
-import { countOffered } from '../../space/networks/usable-space.js'
 import { gatewayTextIn, isGatewayEnd } from './gateway-ends.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
 import { makeNetwork, networkExists, plannedNetwork } from './networks.js'
@@ -93,7 +90,7 @@ function withChosenParent(
     wanted: `/${place.prefixLength}`,
     hasRoom: ({ network }) => {
       const site = firstFreeSite(context, network.id, place.prefixLength)
-      return !isFailure(site) || (site.refusal.code === 'space-set-aside' && site)
+      return !isFailure(site) || obstacleOf(site)
     },
     naming: ({ network }) => ({ ...command, place: { ...place, parentId: network.id } }),
   })
@@ -132,19 +129,10 @@ function firstFreeSite(
   if (prefixLength < network.prefixLength) {
     return refuse({ code: 'larger-than-network', wanted, size: `/${network.prefixLength}` })
   }
-  const noSpace = refuse({
-    code: 'no-space',
-    networkId: parentId,
-    wanted,
-    free: String(countOffered(parent)),
-  })
-  const lowest = (): Cidr | Refused => {
-    const first = offeredSpace(parent).firstBlock(hostBits(network.family, prefixLength))
-    return first === null ? noSpace : { family: network.family, first, prefixLength }
+  const block = chooseSubnet(context, parent, prefixLength)
+  if (isFailure(block)) return block
+  return {
+    vrfId: network.vrfId,
+    cidr: { family: network.family, first: block.first, prefixLength },
   }
-  // A child network may use its parent's first and last address.
-  const cidr = withEdgesFree(parent, () =>
-    chooseOutsideGrants(context, parent, prefixLength, lowest),
-  )
-  return isFailure(cidr) ? cidr : { vrfId: network.vrfId, cidr }
 }

@@ -2,12 +2,12 @@
 
 import { isFailure } from '../../../lib/index.js'
 import { checkRevision, checkTtl } from '../../core/checks.js'
+import { choosePoolBlock } from '../../core/choice/next-free.js'
 import { releaseClaim } from '../../core/claims/allocation-changes.js'
 import {
   claimChosenAddresses,
   reuseHolderAllocation,
 } from '../../core/claims/allocation-creation.js'
-import { choosePoolBlock } from '../../core/claims/choose-addresses.js'
 import { checkMayAllocate } from '../../core/claims/region-checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -40,7 +40,14 @@ export function allocateBlock(
   if (isFailure(chosen)) {
     if (chosen.refusal.code !== 'no-space') return chosen
     const figures = { wanted: `/${prefixLength}`, free: String(node.space.freeCount) }
-    return refuse({ code: 'pool-exhausted', kind: 'ip', pool: name, ...figures })
+    const { skipped } = chosen.refusal
+    return refuse({
+      code: 'pool-exhausted',
+      kind: 'ip',
+      pool: name,
+      ...figures,
+      ...(skipped && { skipped }),
+    })
   }
   const facts = { hostname: null, description, owner, tags: [], details: null, ttlMs, holder }
   const allocation = claimChosenAddresses(context, node, chosen, facts)

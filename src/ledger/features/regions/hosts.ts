@@ -3,6 +3,7 @@
 import { isFailure } from '../../../lib/index.js'
 import { readTags } from '../../core/catalogue/tags.js'
 import { checkRevision } from '../../core/checks.js'
+import { chooseSeveral } from '../../core/choice/next-free.js'
 import { changeAllocation } from '../../core/claims/allocation-changes.js'
 import { claimChosenAddresses } from '../../core/claims/allocation-creation.js'
 import { newDetails, readFacts } from '../../core/claims/allocation-details.js'
@@ -11,13 +12,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
 import { checkArrivingHost } from '../../core/dhcp/host-guards.js'
-import { passedOver } from '../../core/dhcp/passed-over.js'
 import type { Allocation } from '../../core/entities.js'
-import {
-  choosableInNetwork,
-  inOrderOfChoice,
-  isChosenLast,
-} from '../../core/references/chosen-last.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { nodeAndDescendants } from '../../space/networks/region-figures.js'
 import { regionOf } from '../../space/networks/region-table.js'
@@ -45,13 +40,10 @@ export function createHosts(context: CommandContext, command: Command<'hosts.cre
   if (isFailure(names)) return names
   const refused = checkMayAllocate(node) ?? checkNamesFree(context, node, names, null)
   if (refused !== null) return refused
-  const addresses = nextFree(context, node, names.length)
-  if (addresses.length < names.length) {
-    const [wanted, free] = [String(names.length), String(addresses.length)]
-    return refuse({ code: 'no-space', networkId: node.network.id, wanted, free })
-  }
+  const places = chooseSeveral(context, node, names.length)
+  if (isFailure(places)) return places
   const { owner = null } = parsed.facts
-  const [lowest, details] = [addresses[0] as bigint, newDetails(context, parsed.facts)]
+  const [lowest, details] = [places[0]?.first as bigint, newDetails(context, parsed.facts)]
   const unfit = checkArrivingHost(context, node, {
     kind: 'address',
     first: lowest,
@@ -60,11 +52,6 @@ export function createHosts(context: CommandContext, command: Command<'hosts.cre
   })
   if (unfit !== null) return unfit
   const facts = { description, owner, tags: tagList.tags, ttlMs: null }
-  const { vrfId, family } = node.network
-  const places = addresses.map(first => {
-    const isReferenced = isChosenLast(context, vrfId, { family, value: first })
-    return { first, last: first, kind: 'address', prefixLength: null, isReferenced } as const
-  })
   const allocations = places.map((place, index) => {
     return claimChosenAddresses(context, node, place, {
       ...facts,
@@ -160,16 +147,4 @@ function readNames(hostnames: readonly string[]): readonly string[] | Refused {
     names.push(name)
   }
   return names
-}
-
-/** The network's next free addresses, at most `count` of them. */
-function nextFree(context: CommandContext, node: NetworkNode, count: number): bigint[] {
-  const addresses: bigint[] = []
-  const choosable = choosableInNetwork(node, passedOver(context, node))
-  for (const { first, last } of inOrderOfChoice(context, choosable)) {
-    if (addresses.length === count) break
-    for (let address = first; address <= last && addresses.length < count; address += 1n)
-      addresses.push(address)
-  }
-  return addresses
 }

@@ -1,4 +1,5 @@
 // Results and refusals for countries, regions and hosts. `regionId` is the id of the region's network.
+import type { Skipped } from '../../core/choice/terms.js'
 
 export type RegionRefusal =
   | { readonly code: 'country-not-found'; readonly country: string }
@@ -22,7 +23,12 @@ export type RegionRefusal =
       readonly id: number
     }
   /** The country has no free 10.X.Y.0/24. */
-  | { readonly code: 'country-exhausted'; readonly country: string; readonly regions: number }
+  | {
+      readonly code: 'country-exhausted'
+      readonly country: string
+      readonly regions: number
+      readonly skipped?: Skipped
+    }
   /** The region's status is Reserved, so nothing can be allocated in it. */
   | { readonly code: 'region-reserved'; readonly id: number; readonly name: string }
   /** Not a live address allocation in a region. */

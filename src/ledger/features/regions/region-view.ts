@@ -1,10 +1,12 @@
 // In-memory queries on regions (10.X.Y.0/24 networks) and countries (ranges of X values).
 
+import { isFailure } from '../../../lib/index.js'
+import { choosableInNetwork } from '../../core/choice/choosable.js'
+import { inOrderOfChoice } from '../../core/choice/next-free.js'
 import type { LedgerState } from '../../core/command-context.js'
 import { momentOf, passedOver } from '../../core/dhcp/passed-over.js'
 import type { Network } from '../../core/entities.js'
 import type { LedgerRows } from '../../core/ports.js'
-import { choosableInNetwork, inOrderOfChoice } from '../../core/references/chosen-last.js'
 import type { Address } from '../../space/address/address-text.js'
 import type { Cidr } from '../../space/address/range.js'
 import type { AddressSpace } from '../../space/networks/address-space.js'
@@ -70,7 +72,8 @@ export class RegionView {
   /** The CIDR that `region.create` would pick; null if the country is full or unknown. @param country code or name */
   nextRegion(country: string): Cidr | null {
     const found = this.table.find(country)
-    return found === null ? null : nextRegion(momentOf(this.state, this.rows), found)
+    const cidr = found && nextRegion(momentOf(this.state, this.rows), found)
+    return isFailure(cidr) ? null : cidr
   }
 
   /** The address that `hosts.create` would pick; null if the region is full, unknown or not `Active`. */

@@ -161,10 +161,7 @@ function findFreeCidr(context: CommandContext, codeOrName: string): Cidr | Refus
   const { countries } = context.state
   const country = countries.find(codeOrName)
   if (country === null) return refuse({ code: 'country-not-found', country: codeOrName })
-  const cidr = nextRegion(context, country)
-  if (cidr !== null) return cidr
-  const regions = context.space.regions.countIn(country.xFirst, country.xLast)
-  return refuse({ code: 'country-exhausted', country: country.code, regions })
+  return nextRegion(context, country)
 }
 
 function notRegionCidr(text: string): Refused {

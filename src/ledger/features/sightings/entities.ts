@@ -43,10 +43,16 @@ export interface SightingReads {
   discoveredWithMac(networkId: number, mac: string, limit: number): bigint[]
 }
 
+export type ScannedFilter = { readonly sinceMs: number; readonly trustsSnmp: boolean }
+
 export interface SightingRows extends SightingReads {
-  /** Adds the row, or replaces that of the same address. */
+  /** False only if `scanned` would find nothing, so that a plan without scans needs no query. */
+  readonly mayHaveScanned: boolean
+  /** The addresses that a scanner has seen at or after `sinceMs`, ascending. A DHCP server is no scanner. */
+  scanned(vrfId: number, span: Span, filter: ScannedFilter, limit: number): bigint[]
   /** Up to `limit`. */
   count(vrfId: number, span: Span, limit: number): number
+  /** Adds the row, or replaces that of the same address. */
   save(sighting: Sighting): void
   delete(sighting: Sighting): void
   deleteVrf(vrfId: number): void

@@ -10,6 +10,7 @@ import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import { HINT_VERSION } from '../../declarations/command-versions.js'
+import { SILENT_AFTER_MS } from '../../declarations/limits.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import { parseMac } from '../../space/address/mac-text.js'
@@ -24,7 +25,6 @@ import {
   isOfFormerDevice,
   type Seen,
   SIGHTING_KEPT_MS,
-  SILENT_AFTER_MS,
   wouldReserve,
 } from './verdicts.js'
 

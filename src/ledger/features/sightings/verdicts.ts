@@ -3,14 +3,13 @@
 import { hasMac } from '../../core/dhcp/host.js'
 import { isDhcpLease, isInScope } from '../../core/dhcp/leases.js'
 import type { Allocation, Network } from '../../core/entities.js'
+import { SIGHTING_REFRESH_MS, SILENT_AFTER_MS } from '../../declarations/limits.js'
 import type { Address } from '../../space/address/address-text.js'
 import type { AddressUse } from '../../space/networks/address-use.js'
 import type { Occupant } from '../../space/networks/occupants.js'
 import type { Scan, Sighting, SightingReads, SightingSource } from './entities.js'
 
 const HOUR_MS = 3_600_000
-export const SIGHTING_REFRESH_MS = HOUR_MS
-export const SILENT_AFTER_MS = 24 * HOUR_MS
 export const SIGHTING_KEPT_MS = 90 * 24 * HOUR_MS
 
 export type Verdict = 'silent' | 'unknown' | 'other-mac' | 'seen'

@@ -1,5 +1,5 @@
-// Applies a pool's placement strategy to the addresses that are free in two spaces at once. It keeps the intersection
-// of the spaces, with a strategy of its own, so that only the first choice has to visit every interval. This cache
+// Chooses runs and blocks among the addresses that are free in two spaces at once. It keeps the intersection of the
+// spaces, with a pool's strategy applied to it, so that only the first choice has to visit every interval. This cache
 // affects only the speed and never the result, so it may differ between nodes and needs no rollback.
 
 import type { AddressRange } from '../address/range.js'
@@ -11,22 +11,22 @@ import { overlap } from './intervals.js'
 /** Beyond this number, the oldest intersection is dropped. */
 const INTERSECTIONS_MAX = 1024
 
+/** A free space, and the placement strategy that belongs to it if it is a pool's. */
+export type Supply = { readonly space: FreeSpace; readonly choice: BlockChoice | null }
+
 export class CommonFreeChoice {
   readonly #intersections = new Map<FreeSpace, Intersection>()
 
-  /**
-   * The address that `choice` would choose if everything that is taken in `other` were taken in `space` too.
-   * @param choice the strategy that belongs to `space`
-   */
-  choose(space: FreeSpace, choice: BlockChoice, other: FreeSpace): bigint | null {
+  /** The supply without what is taken in `other`. The result follows later changes of both spaces. */
+  without({ space, choice }: Supply, other: FreeSpace): Supply {
     const cached = this.#intersections.get(space)
-    if (cached?.choice === choice && cached.other === other) return cached.choose()
+    if (cached?.choice === choice && cached.other === other) return cached.supply
     this.#drop(space)
     const [oldest] = this.#intersections.keys()
     if (oldest !== undefined && this.#intersections.size >= INTERSECTIONS_MAX) this.#drop(oldest)
     const intersection = new Intersection(space, choice, other)
     this.#intersections.set(space, intersection)
-    return intersection.choose()
+    return intersection.supply
   }
 
   #drop(space: FreeSpace): void {
@@ -38,27 +38,23 @@ export class CommonFreeChoice {
 class Intersection {
   /** Invariant: an address is free here exactly if it is free in both spaces. */
   readonly #common: FreeSpace
-  readonly #commonChoice: BlockChoice
+  readonly supply: Supply
   readonly #unsubscribers: readonly (() => void)[]
 
   constructor(
     readonly space: FreeSpace,
-    readonly choice: BlockChoice,
+    readonly choice: BlockChoice | null,
     readonly other: FreeSpace,
   ) {
     this.#common = new FreeSpace(space.range)
     this.#update(space.range)
-    this.#commonChoice = choice.appliedTo(this.#common)
+    this.supply = { space: this.#common, choice: choice?.appliedTo(this.#common) ?? null }
     this.#unsubscribers = [space, other].map(each => each.onChange(part => this.#update(part)))
-  }
-
-  choose(): bigint | null {
-    return this.#commonChoice.choose(0)
   }
 
   close(): void {
     for (const unsubscribe of this.#unsubscribers) unsubscribe()
-    this.#commonChoice.close()
+    this.supply.choice?.close()
   }
 
   #update(changed: AddressRange): void {

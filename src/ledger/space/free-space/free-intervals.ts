@@ -31,3 +31,12 @@ export function freeParts(space: FreeSpace, range: AddressRange): FreePart[] {
   }
   return found
 }
+
+/** The lowest run of taken addresses in the range. */
+export function firstTakenIn(space: FreeSpace, { first, last }: AddressRange): AddressRange | null {
+  const free = space.intervalFrom(first)
+  const start = free?.first === first ? free.last + 1n : first
+  if (start > last) return null
+  const next = start === first ? free : space.intervalFrom(start)
+  return { first: start, last: next === null || next.first > last ? last : next.first - 1n }
+}

@@ -26,13 +26,20 @@ export function firstFreeHostAddress(node: NetworkNode): bigint | null {
   return free === undefined || free.first > usable.last ? null : free.first
 }
 
-/** Start of the lowest run of `count` free host addresses, or null. */
-export function firstFreeHostRange(node: NetworkNode, count: bigint): bigint | null {
+/**
+ * Start of the lowest run of `count` free host addresses, or null.
+ * @param within the network's offered space, or a part of it that follows its changes
+ */
+export function firstFreeHostRange(
+  node: NetworkNode,
+  count: bigint,
+  within = offeredSpace(node),
+): bigint | null {
   const { space } = node
   const edges = freeEdges(node)
   // Take the edges for a moment, so that the search skips them.
   for (const edge of edges) space.take(edge.first, edge.last)
-  const first = offeredSpace(node).firstRun(count)
+  const first = within.firstRun(count)
   for (const edge of edges) space.release(edge.first, edge.last)
   return first
 }

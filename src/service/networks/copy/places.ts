@@ -95,7 +95,7 @@ function nextFreeBlock(
 ): Cidr | null {
   if (parent.family !== family || parent.prefixLength >= prefixLength) return null
   for (let from = parent.first; ; ) {
-    const blocks = reads.plan.freeBlocks(parent.id, BLOCKS_PER_READ, from)
+    const blocks = reads.plan.nextFreeBlocks(parent.id, BLOCKS_PER_READ, from)
     for (const block of blocks) {
       from = networkRange(block).last + 1n
       if (block.prefixLength > prefixLength) continue

@@ -12,13 +12,13 @@ t.test('steps run in order within one log entry, each seeing the earlier ones', 
   world.network('10.0.0.0/29')
   world.allocation(allocate(1, { ip: '10.0.0.1' }, { hostname: 'old' }))
   const result = world.result(
-    bulk(release(1), allocate(1, { count: 2 }), allocate(1, { ip: '10.0.0.3' }), release(2)),
+    bulk(release(1), allocate(1, { count: 2 }), allocate(1, { ip: '10.0.0.1' }), release(2)),
   )
   const allocations = result.type === 'bulk' ? result.allocations : []
   t.match(allocations, [
     { id: 1, status: 'released', revision: world.revision },
-    { id: 2, first: 0x0a000001n, status: 'allocated' },
-    { id: 3, first: 0x0a000003n, status: 'allocated' },
+    { id: 2, first: 0x0a000002n, status: 'allocated' },
+    { id: 3, first: 0x0a000001n, status: 'allocated' },
     { id: 2, status: 'released' },
   ])
   t.strictSame(
@@ -42,12 +42,12 @@ t.test('a refused step rolls back all earlier steps', async t => {
   const figures = () => [world.figures(1), world.figures(2)]
   const before = { figures: figures(), rows: world.rows.allocations() }
   const refusal = world.refusal(
-    bulk(release(1), allocate(1, { count: 9 }), release(2), allocate(2), allocate(1, { count: 9 })),
+    bulk(release(1), allocate(1, { count: 7 }), release(2), allocate(2), allocate(1, { count: 9 })),
   )
   t.strictSame(refusal, {
     code: 'step-refused',
     step: 4,
-    refusal: { code: 'no-space', networkId: 1, wanted: '9', free: '5' },
+    refusal: { code: 'no-space', networkId: 1, wanted: '9', free: '7' },
   })
   t.strictSame({ figures: figures(), rows: world.rows.allocations() }, before)
   t.strictSame(world.lastChanges(), [])

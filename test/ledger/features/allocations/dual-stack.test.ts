@@ -117,14 +117,15 @@ t.test(
   },
 )
 
-t.test('a filter warns of a parent network only if that looks like a container', async t => {
+t.test('a filter skips a parent network only if that looks like a container', async t => {
   const bySite = { type: 'transaction', steps: dualStack({ site: 'a' }).steps.slice(0, 1) } as const
   const plan: Plan = [
     ['10.1.0.0/16', 'a'],
     ['10.1.1.0/24', null],
   ]
   const world = worldOf(plan)
-  t.equal(choice(world, bySite), '1 network-has-subnets')
+  t.equal(choice(world, bySite), '2')
+  t.equal(choice(worldOf(plan, new World(true, 20)), bySite), '1 network-has-subnets')
   t.equal(choice(world, allocate(1)), '1')
   world.result(updateSubnet(1, { gateway: '10.1.0.254' }))
   t.equal(choice(world, bySite), '1')

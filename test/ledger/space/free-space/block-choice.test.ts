@@ -196,9 +196,11 @@ t.test('the choice among the addresses that are free in two spaces matches the m
         const model = new FreeSpaceModel(range)
         for (let at = range.first; at <= range.last; at++)
           if (pool.model.isTaken(at, at) || other.isTaken(at, at)) model.set(at, at, false)
-        const wanted = bruteForcePlacement(strategy, model, pool.ended, 0)
-        const chosen = common.choose(pool.space, pool.choice, other)
-        if (chosen !== wanted) throw new Error(`${chosen}, not ${wanted}`)
+        for (const sizeLog2 of [0, 2]) {
+          const wanted = bruteForcePlacement(strategy, model, pool.ended, sizeLog2)
+          const chosen = common.without(pool, other).choice?.choose(sizeLog2)
+          if (chosen !== wanted) throw new Error(`${chosen}, not ${wanted}`)
+        }
       }
     })
     t.doesNotThrow(() => fc.assert(check, runs(30)), strategy)
