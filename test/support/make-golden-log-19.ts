@@ -14,6 +14,7 @@ import { dnsUpdates } from './golden-chapters/dns-updates.js'
 import { dualStackHosts } from './golden-chapters/dual-stack.js'
 import { endings } from './golden-chapters/endings.js'
 import { forcedDeletions } from './golden-chapters/forced-deletions.js'
+import { formerGateways } from './golden-chapters/former-gateways.js'
 import { fullOutsideRanges } from './golden-chapters/full-outside-ranges.js'
 import { grantEnds } from './golden-chapters/grant-ends.js'
 import { growth } from './golden-chapters/growth.js'
@@ -120,7 +121,8 @@ function record(): readonly ApplyEntry[] {
   settingsLeft(script)
   dualStackHosts(script)
   nonVoters(script)
-  restoredSites(script)
+  restoredSites(script, 21)
+  formerGateways(script)
   guardedHosts(script)
   definedNames(script, 20)
   undoReservations(script)

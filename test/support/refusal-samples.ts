@@ -136,6 +136,8 @@ export const refusalSamples: {
   'lease-over': { code: 'lease-over', id: 4, until: '2024-01-15T10:30:00.250Z' },
   'allocation-rests': { code: 'allocation-rests', id: 4, pool: 'links' },
   'site-not-found': { code: 'site-not-found', name: 'bonn' },
+  'site-name-taken': { code: 'site-name-taken', site: 'bonn' },
+  'vlan-id-taken': { code: 'vlan-id-taken', cidr: '10.3.0.0/24', vlan: 5, pool: 'vlans' },
   'site-in-use': { code: 'site-in-use', name: 'bonn', allocations: 12, reservations: 2 },
   'host-of-other-site': { code: 'host-of-other-site', ip: '10.0.0.5', site: 'berlin' },
   'deletion-too-large': { code: 'deletion-too-large', what: 'bonn', max: 4000 },

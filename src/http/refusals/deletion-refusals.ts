@@ -40,6 +40,20 @@ export const deletionRefusals = {
     english: ({ name }) => `No network belongs to the site ${name}.`,
     chinese: '站点不存在',
   },
+  'site-name-taken': {
+    status: 409,
+    english: ({ site }) =>
+      `Another site has taken the name ${site}, and would get what is restored. Rename that site first: ipam site rename ${site} NEW-NAME`,
+    chinese: '该站点名称已被另一个站点使用',
+    fields: ({ site }) => ({ site }),
+  },
+  'vlan-id-taken': {
+    status: 409,
+    english: ({ cidr, vlan, pool }) =>
+      `${cidr} had the VLAN id ${vlan}, which now belongs to another VLAN in the pool ${pool}. Release or renumber that VLAN first.`,
+    chinese: '该VLAN ID现在属于另一个VLAN',
+    fields: ({ cidr, vlan, pool }) => ({ cidr, vlan, pool }),
+  },
   'site-in-use': {
     status: 409,
     english: ({ name, allocations, reservations }) =>

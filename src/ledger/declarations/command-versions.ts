@@ -261,5 +261,11 @@ export const HOLDER_REQUEST_VERSION = 21
 /** From this version, expiry waits after any period without a quorum, and automatic choice waits after a restore. */
 export const RECOVERY_VERSION = 21
 
+/**
+ * From this version, a restore is refused if its site's name or its VLAN id has passed to another, and so is a change
+ * that would leave DHCP clients with a wrong router or broadcast address. Before, these only warned.
+ */
+export const STALE_VALUE_VERSION = 21
+
 /** From this version, a former gateway is not freed: a named router stays as a host, and automatic choice skips any other. */
 export const FORMER_GATEWAY_VERSION = 21

@@ -1,6 +1,6 @@
 // Records the renames and deletions of sites. A site is only a label, and a rename reaches only live objects, so this is
 // how a released or deleted object can be traced to its site later.
-import { RESTORE_VERSION } from '../../declarations/command-versions.js'
+import { RESTORE_VERSION, STALE_VALUE_VERSION } from '../../declarations/command-versions.js'
 import { count, maybe, text, texts, time } from '../../declarations/field.js'
 import { type RecordOf, record } from '../../declarations/record.js'
 import { labelForm } from '../../space/networks/tag-forms.js'
@@ -73,7 +73,7 @@ export function recordEarlierRenames({ rows }: CommandContext): void {
  * @param changes oldest first
  */
 export function traceSite(
-  { catalogue, tagUses }: Pick<CommandContext, 'catalogue' | 'tagUses'>,
+  { catalogue, tagUses, version }: Pick<CommandContext, 'catalogue' | 'tagUses' | 'version'>,
   changes: readonly SiteChange[],
   label: string,
   since: Moment,
@@ -81,6 +81,8 @@ export function traceSite(
   let name = label
   let wasDeleted = false
   let isAnotherSite = false
+  /** While the site was deleted, any change of its name concerned another site. */
+  let deletedUntil = 0
   // A site with a display name is a site of its own, however much its slug resembles another.
   const isMeant = (other: string | null): boolean =>
     other === name ||
@@ -88,11 +90,19 @@ export function traceSite(
       labelForm(other) === labelForm(name) &&
       !catalogue.tagNamed(`site=${name}`)?.details?.title)
   for (const { id, timeMs, names, newName, undoneBy } of changes) {
-    if (undoneBy !== null) continue
+    if (id < deletedUntil) continue
+    if (undoneBy !== null) {
+      if (version >= STALE_VALUE_VERSION && id >= since.revision && names.some(isMeant))
+        deletedUntil = undoneBy
+      continue
+    }
     if (id < since.revision && timeMs <= (since.timeMs ?? timeMs)) continue
     if (!names.some(isMeant)) isAnotherSite ||= isMeant(newName)
     else if (newName === null) wasDeleted = true
     else name = newName
+    // Later changes of that name concern another site, which may have given the name up again.
+    if (version >= STALE_VALUE_VERSION && (wasDeleted || isAnotherSite))
+      return { name, isAnotherSite: tagUses.count(`site=${name}`, 'network') > 0 }
   }
   return {
     name,

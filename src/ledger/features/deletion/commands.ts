@@ -55,6 +55,14 @@ export type DeletionWarning = {
 /** `what` is the name of a site or pool, a CIDR or an address. */
 export type DeletionRefusal =
   | { readonly code: 'site-not-found'; readonly name: string }
+  /** What is to be restored has a site's name or a VLAN id that has passed to another site or VLAN. */
+  | { readonly code: 'site-name-taken'; readonly site: string }
+  | {
+      readonly code: 'vlan-id-taken'
+      readonly cidr: string
+      readonly vlan: number
+      readonly pool: string
+    }
   | {
       readonly code: 'site-in-use'
       readonly name: string

@@ -3,7 +3,7 @@
 import { isFailure } from '../../../lib/index.js'
 import { namedRange } from '../../core/claims/range-places.js'
 import type { CommandContext } from '../../core/command-context.js'
-import { type Refused, refuse } from '../../core/decision.js'
+import { invalid, type Refused, refuse } from '../../core/decision.js'
 import { checkDhcpOff, checkNoClients, promisesIn } from '../../core/dhcp/dhcp-guards.js'
 import { checkRouters } from '../../core/dhcp/dhcp-terms.js'
 import { dhcpOf, isDhcpOn, settingLayersOf } from '../../core/dhcp/scope.js'
@@ -11,7 +11,7 @@ import { equipmentOf, servingNode } from '../../core/dhcp/served.js'
 import type { Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import { READS_MAX, readsSpent, spendReads } from '../../core/read-budget.js'
-import { CARRY_VERSION } from '../../declarations/command-versions.js'
+import { CARRY_VERSION, STALE_VALUE_VERSION } from '../../declarations/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { formatIpv4 } from '../../space/address/ipv4-text.js'
 import { cidrContains, networkRange, rangeContains } from '../../space/address/range.js'
@@ -21,6 +21,8 @@ import { claimsWithin } from './claims-within.js'
 import type { ScopeObstacle } from './outcomes.js'
 
 const BROADCAST_OPTION = 28
+/** 255.255.255.255, which is right for every mask. */
+const LIMITED_BROADCAST_HEX = 'ffffffff'
 
 /** @returns the targets, of which one has the sources' scope */
 export function placeScope(
@@ -47,10 +49,34 @@ export function placeScope(
     : partWithRanges(context, scoped, targets)
   if (isFailure(heir)) return heir
   if (!reachesRouter(scoped, heir)) return inTheWay(scoped, 'router')
+  const refused = checkBroadcastOption(context, scoped.network, heir)
+  if (refused !== null) return refused
   return targets.map(target => {
     const { dhcp: _, ...plain } = target
     return target === heir ? { ...plain, dhcp } : plain
   })
+}
+
+/** Option 28 is a fixed address, so clients would get the broadcast address of the old mask. */
+function checkBroadcastOption(
+  { version }: CommandContext,
+  old: Network,
+  heir: Network,
+): Refused | null {
+  if (version < STALE_VALUE_VERSION || old.prefixLength === heir.prefixLength) return null
+  const broadcast = networkRange(heir).last.toString(16).padStart(8, '0')
+  const isRight = (hex: string): boolean => hex === broadcast || hex === LIMITED_BROADCAST_HEX
+  if (broadcastOptionsOf(old).every(isRight)) return null
+  const reason = `would get a wrong broadcast address from option 28 of its DHCP scope; remove that option first, because clients derive it from the mask`
+  return invalid('cidr', formatCidr(heir), reason)
+}
+
+/** The values of option 28 in the network's scope and its rules, in hexadecimal. */
+function broadcastOptionsOf(network: Network): string[] {
+  return settingLayersOf(dhcpOf(network) ?? {})
+    .flatMap(({ options }) => options ?? [])
+    .filter(({ code }) => code === BROADCAST_OPTION)
+    .map(({ hex }) => hex.toLowerCase())
 }
 
 function reachesRouter(scoped: NetworkNode, heir: Network): boolean {
@@ -121,10 +147,6 @@ export function warnOfNewMask(
   const cidr = formatCidr(after)
   const mask = formatIpv4(2 ** 32 - 2 ** (32 - after.prefixLength))
   if (isDhcpOn(after)) context.warn({ code: 'clients-learn-mask', cidr, mask })
-  if (
-    settingLayersOf(dhcpOf(after) ?? {}).some(({ options }) =>
-      options?.some(({ code }) => code === BROADCAST_OPTION),
-    )
-  )
+  if (context.version < STALE_VALUE_VERSION && broadcastOptionsOf(after).length > 0)
     context.warn({ code: 'broadcast-option-stays', cidr })
 }

@@ -4,11 +4,11 @@
 
 import { isFailure, tagValue } from '../../../lib/index.js'
 import { type GrantCheckContext, refuseTouches, type Touches } from '../../core/access/touch.js'
-import { type Moment, traceSite } from '../../core/catalogue/site-changes.js'
+import { type Moment, type TracedSite, traceSite } from '../../core/catalogue/site-changes.js'
 import type { CommandContext } from '../../core/command-context.js'
-import type { Refused } from '../../core/decision.js'
+import { type Refused, refuse } from '../../core/decision.js'
 import { oncePerCommand } from '../../core/read-budget.js'
-import { RESTORE_VERSION } from '../../declarations/command-versions.js'
+import { RESTORE_VERSION, STALE_VALUE_VERSION } from '../../declarations/command-versions.js'
 import { allocationTouches, networkTouches, reservationTouches } from './creation-grants.js'
 import { withCheckedVlan, withoutLostVlan } from './former-vlans.js'
 import { checkNotOverdue } from './overdue-steps.js'
@@ -23,8 +23,8 @@ type KindRules<Value> = {
   readonly touches?: (context: GrantCheckContext, stored: Value) => Touches
   /** Refuses former values that would do harm now. */
   readonly check?: (context: CommandContext, stored: Value) => Refused | null
-  /** Warns of the references that now mean something else, and drops those that cannot be written. */
-  readonly relink?: (context: CommandContext, stored: Value) => Value
+  /** Refuses the references that now mean something else, and drops those that cannot be written. */
+  readonly relink?: (context: CommandContext, stored: Value) => Value | Refused
 }
 
 /** A step needs no touches, because it is checked like the command that it is. */
@@ -56,8 +56,9 @@ export function bringBack<Kind extends StoredKind, Value extends Stored[Kind]>(
     check?.(context, stored) ??
     null
   if (refused !== null) return refused
-  const relinked = (relink?.(context, stored) ?? stored) as Value & WithTags
-  return withCurrentSite(context, relinked, since)
+  const relinked = (relink?.(context, stored) ?? stored) as (Value & WithTags) | Refused
+  if (isFailure(relinked)) return relinked as Refused
+  return checkSites(context, relinked, since) ?? withCurrentSite(context, relinked, since)
 }
 
 /** Stops at the first refusal. */
@@ -74,6 +75,22 @@ export function bringBackAll<Kind extends StoredKind, Value extends Stored[Kind]
     restored.push(back as Value)
   }
   return restored
+}
+
+/** An object with the label of another site would enter that site's firewall lists, and be deleted with it. */
+function checkSites(context: CommandContext, stored: WithTags, since: Moment): Refused | null {
+  for (const tag of [stored, stored.details, stored.set].flatMap(part => part?.tags ?? [])) {
+    const label = tagValue([tag], 'site')
+    const traced = label === null ? null : currentSite(context, label, since)
+    if (!traced?.isAnotherSite) continue
+    const site = traced.name
+    if (context.version >= STALE_VALUE_VERSION) return refuse({ code: 'site-name-taken', site })
+    const isWarned = context.warnings?.some(
+      one => one.code === 'site-name-reused' && one.site === site,
+    )
+    if (!isWarned) context.warn({ code: 'site-name-reused', site })
+  }
+  return null
 }
 
 function withCurrentSite<Value extends WithTags>(
@@ -97,21 +114,16 @@ function currentTags(
 ): readonly string[] {
   const current = tags.map(tag => {
     const label = tagValue([tag], 'site')
-    return label === null ? tag : `site=${currentSite(context, label, since)}`
+    return label === null ? tag : `site=${currentSite(context, label, since).name}`
   })
   // An object that was tagged with two names of one site would otherwise have the same tag twice.
   return [...new Set(current)]
 }
 
 /** The answer is kept for the whole command, so the site does not look reused once its first network is back. */
-function currentSite(context: CommandContext, label: string, since: Moment): string {
+function currentSite(context: CommandContext, label: string, since: Moment): TracedSite {
   return oncePerCommand(context, `site ${since.revision} ${since.timeMs} ${label}`, () => {
     const changes = oncePerCommand(context, 'site changes', () => context.rows.siteChanges.all())
-    const { name, isAnotherSite } = traceSite(context, changes, label, since)
-    const isWarned = context.warnings?.some(
-      one => one.code === 'site-name-reused' && one.site === name,
-    )
-    if (isAnotherSite && !isWarned) context.warn({ code: 'site-name-reused', site: name })
-    return name
+    return traceSite(context, changes, label, since)
   })
 }

@@ -2,7 +2,9 @@
 // then has only the bare VLAN id, which may belong to another VLAN by now.
 import { sees } from '../../core/access/touch.js'
 import type { CommandContext } from '../../core/command-context.js'
+import { type Refused, refuse } from '../../core/decision.js'
 import type { Network } from '../../core/entities.js'
+import { STALE_VALUE_VERSION } from '../../declarations/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { linkOf } from '../../space/networks/vlan-users.js'
 import { vlanWithId } from '../networks/vlan-links.js'
@@ -10,42 +12,52 @@ import type { Stored } from './stored.js'
 
 type Link = { readonly claimId: number; readonly vlanId: number | null }
 
-export function withCheckedVlan(context: CommandContext, network: Network): Network {
+export function withCheckedVlan(context: CommandContext, network: Network): Network | Refused {
   const claimId = network.subnet && linkOf(network.subnet)
-  if (claimId !== null)
-    warnIfReused(context, network, { claimId, vlanId: network.subnet?.vlanId ?? null })
-  return network
+  if (claimId === null) return network
+  return (
+    checkNotReused(context, network, { claimId, vlanId: network.subnet?.vlanId ?? null }) ?? network
+  )
 }
 
 /** An edit may name only a VLAN that is allocated, so the step sets the bare id instead. */
-export function withoutLostVlan(context: CommandContext, step: Stored['step']): Stored['step'] {
+export function withoutLostVlan(
+  context: CommandContext,
+  step: Stored['step'],
+): Stored['step'] | Refused {
   if (step.type !== 'subnet.update' || typeof step.set.vlanClaimId !== 'number') return step
   const network = context.space.node(Number(step.id))?.network
   const vlanId = step.set.vlanId ?? network?.subnet?.vlanId ?? null
   const link = { claimId: step.set.vlanClaimId, vlanId }
   if (network === undefined || isIntact(context, link)) return step
-  warnIfReused(context, network, link)
-  return { ...step, set: { ...step.set, vlanClaimId: null } }
+  return (
+    checkNotReused(context, network, link) ?? { ...step, set: { ...step.set, vlanClaimId: null } }
+  )
 }
 
 function isIntact(context: CommandContext, { claimId, vlanId }: Link): boolean {
   return vlanWithId(context, claimId)?.claim.value === vlanId
 }
 
-function warnIfReused(context: CommandContext, network: Network, link: Link): void {
+function checkNotReused(context: CommandContext, network: Network, link: Link): Refused | null {
   const { rows, numbers, version, revision } = context
   const { claimId, vlanId } = link
-  if (vlanId === null || isIntact(context, link)) return
+  if (vlanId === null || isIntact(context, link)) return null
   const former = rows.numberClaimWithId(claimId) ?? rows.releasedNumberClaim(claimId)
   const formerPool = former && numbers.pool(former.poolId)
-  // Once the former pool is gone, its layer-2 domain is unknown, so every domain is searched.
+  // Once the former pool is gone, its layer-2 domain is unknown, so every domain is searched. Other sites
+  // often use the same ids, so a match then only warns.
   const pools = formerPool ? [formerPool] : numbers.pools().filter(({ kind }) => kind === 'vlan')
   for (const pool of pools) {
     const poolId = numbers.holder(pool, vlanId, version)
     if (poolId === null || !sees(context, { poolId })) continue
     // The same undo may have allocated the former VLAN again, under a new id.
-    if (rows.numberClaim(poolId, vlanId)?.revision !== revision)
-      context.warn({ code: 'vlan-id-reused', cidr: formatCidr(network), vlan: vlanId })
-    return
+    if (rows.numberClaim(poolId, vlanId)?.revision === revision) return null
+    const reused = { cidr: formatCidr(network), vlan: vlanId }
+    if (formerPool && version >= STALE_VALUE_VERSION)
+      return refuse({ code: 'vlan-id-taken', ...reused, pool: numbers.pool(poolId)?.name ?? '' })
+    context.warn({ code: 'vlan-id-reused', ...reused })
+    return null
   }
+  return null
 }

@@ -212,3 +212,12 @@ t.test('own_only touches no lease, and takes the MAC of nobody else', async t =>
     t.match(mia.tries(command), /^grant-limit own_only/, command.type)
   t.equal(mia.tries(setMac(9)), 'ok')
 })
+
+t.test('a network does not grow while option 28 names its old broadcast address', async t => {
+  const grow = resize(1, '10.0.0.0/23')
+  const withOption = (hex: string) =>
+    served(deleteNetwork(2), serve(1, { rangeIds: [1], options: [{ code: 28, hex }] }))
+  t.match(withOption('0a0000ff').refusal(grow), { code: 'invalid', reason: /option 28/ })
+  for (const hex of ['0a0001ff', 'ffffffff'])
+    t.match(withOption(hex).run(grow), { ok: true, warnings: { length: 1 } })
+})

@@ -113,25 +113,26 @@ t.test('the steps of an undo get the current name, and those of a caller do not'
   t.same(world.ledger.network(3)?.tags, ['site=bonn'])
 })
 
-t.test('an undo warns if another site has taken the name of the deleted one', async t => {
-  const reused = [{ code: 'site-name-reused', site: 'bonn' }]
-  const rows: readonly (readonly [(world: World) => unknown, readonly object[]])[] = [
-    [() => {}, []],
-    [world => rename(world, 'trier', 'bonn', [3]), reused],
-    [world => world.network(network('10.4.0.0/24', BONN)), reused],
+t.test('an undo is refused while another site has the name of the deleted one', async t => {
+  const rows: readonly (readonly [(world: World) => unknown, number])[] = [
+    [world => rename(world, 'trier', 'bonn', [3]), 3],
+    [world => world.network(network('10.4.0.0/24', BONN)), 4],
   ]
-  for (const [meanwhile, warnings] of rows) {
+  for (const [meanwhile, otherId] of rows) {
     const world = company()
     world.result(release(1))
     const undo = deleted(world, deleteSite('bonn'))
     meanwhile(world)
-    t.same(warningsOf(world.run(undo)), warnings)
-    if (warnings.length === 0) t.same(warningsOf(world.run(restore(1))), [], 'it is the same site')
+    t.same(world.refusal(undo), { code: 'site-name-taken', site: 'bonn' })
+    rename(world, 'bonn', 'cologne', [otherId])
+    t.same(warningsOf(world.run(undo)), [])
+    t.same(world.ledger.network(1)?.tags, ['site=bonn'], "it does not follow the other's rename")
+    t.same(world.allocation(restore(1)).tags, ['site=Bonn', 'web'])
   }
 })
 
-t.test('an undo warns if the VLAN id now belongs to another VLAN', async t => {
-  const reused = [{ code: 'vlan-id-reused', cidr: '10.3.0.0/24', vlan: 5 }]
+t.test('an undo is refused if the VLAN id now belongs to another VLAN', async t => {
+  const taken = { code: 'vlan-id-taken', cidr: '10.3.0.0/24', vlan: 5, pool: 'vlans' }
   const linkAgain = updateSubnet(3, { vlanId: 5, vlanClaimId: 1 }) as Command<'subnet.update'>
   for (const isDeleted of [true, false])
     for (const isTaken of [true, false]) {
@@ -142,8 +143,12 @@ t.test('an undo warns if the VLAN id now belongs to another VLAN', async t => {
         ? undoDeletion(world.revision)
         : { type: 'transaction', steps: [linkAgain], undoes: world.revision }
       world.result(releaseNumber('vlans', '5'))
-      if (isTaken) world.result(number('vlans', '5'))
-      t.same(warningsOf(world.run(undo)), isTaken ? reused : [])
+      if (isTaken) {
+        world.result(number('vlans', '5'))
+        t.has(world.refusal(undo), isDeleted ? taken : { refusal: taken })
+        world.result(releaseNumber('vlans', '5'))
+      }
+      t.same(warningsOf(world.run(undo)), [])
       t.equal(world.ledger.network(3)?.subnet?.vlanId, 5)
     }
 })
