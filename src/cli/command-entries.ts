@@ -238,8 +238,7 @@ export function operatorCommands(
     },
     {
       name: 'clock',
-      description:
-        'show the cluster time, and handle leases that expired while all nodes were down',
+      description: 'show the cluster time, and handle leases that expired during an outage',
       load: async io => (await import('./commands/cluster/clock.js')).clockCommand(io),
     },
     {

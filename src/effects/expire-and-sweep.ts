@@ -14,8 +14,11 @@ export type RowJobDependencies = {
   readonly log: Pick<Log, 'warn'>
 }
 
-/** Finding a row takes two failures, so two bad rows pass before the gateway makes the job pause. */
-const submitContext = { ...jobSubmitContext, failuresMax: 5 }
+/**
+ * Finding a row takes two failures, so two bad rows pass before the gateway makes the job pause. The timeout is shorter
+ * than an outage, so that the gateway does not send `expire` again after one, before expiry is paused.
+ */
+const submitContext = { ...jobSubmitContext, failuresMax: 5, timeoutMs: 4_000 }
 
 /** @throws GatewayError */
 export async function runRowJob(

@@ -67,6 +67,8 @@ export type LeaderJobsDependencies = RepeatingTaskDependencies &
     readonly effectsOff: () => boolean
     /** When the next lease or hold ends, ms since 1970; null when none will. */
     readonly nextDueMs: () => number | null
+    /** For how much longer a pause of expiry protects what ends at that time. Defaults to 0. */
+    readonly pausedForMs?: (dueMs: number) => number
     /** Defaults to false. True while the cluster's time is in question. */
     readonly isExpirySuspended?: () => boolean
     /** Whether a deleted pool still has allocations to release. */
@@ -151,10 +153,13 @@ export class LeaderJobs {
   }
 
   async #expire(): Promise<Sleep> {
-    const { effectsOff, isExpirySuspended, nextDueMs, entryTimeMs } = this.#dependencies
+    const { effectsOff, isExpirySuspended, nextDueMs, pausedForMs, entryTimeMs } =
+      this.#dependencies
     if (effectsOff()) return
     if (isExpirySuspended?.() === true) return 0
-    const dueInMs = (nextDueMs() ?? Number.POSITIVE_INFINITY) - entryTimeMs()
+    const dueMs = nextDueMs()
+    if (dueMs === null) return
+    const dueInMs = Math.max(dueMs - entryTimeMs(), pausedForMs?.(dueMs) ?? 0)
     if (dueInMs <= 0) await this.#runRowJob('expire')
     return dueInMs + EXPIRY_MARGIN_MS
   }
@@ -168,7 +173,8 @@ export class LeaderJobs {
 
   #runRowJob(job: RowJob): Promise<void> {
     const { gateway, firstRow, log } = this.#dependencies
-    const isActive = () => this.#isActive()
+    const isSuspended = () => job === 'expire' && this.#dependencies.isExpirySuspended?.() === true
+    const isActive = () => this.#isActive() && !isSuspended()
     return runRowJob(job, BATCH_ROWS_MAX, { gateway, firstRow, log, isActive })
   }
 

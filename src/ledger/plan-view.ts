@@ -259,7 +259,8 @@ export class PlanView extends NextFreeView {
 
   /** Whether the MAC has a static address in any IPv4 network that DHCP could serve. */
   isKnownMac(mac: string, nowMs: number): boolean {
-    return this.rows.dhcp.anywhereWithMac(mac, WITH_MAC_MAX).some(claim => makesKnown(claim, nowMs))
+    const claims = this.rows.dhcp.anywhereWithMac(mac, WITH_MAC_MAX)
+    return claims.some(claim => makesKnown(claim, this.state().cluster, nowMs))
   }
 
   /** The networks that have a scope, by address. */

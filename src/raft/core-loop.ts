@@ -105,7 +105,8 @@ export class CoreLoop {
     )
     this.#entryClock = new EntryClock(nodeId, clock)
     const entryClock = this.#entryClock
-    this.ledgerClock = new LedgerClock({ core, clock, entryClock, stateMachine })
+    const electionMs = core.options.electionTicks * tickMs
+    this.ledgerClock = new LedgerClock({ core, clock, entryClock, stateMachine, electionMs })
     const heartbeatMs = core.options.heartbeatTicks * tickMs
     const onCampaign = () => this.schedule()
     this.#earlyElections = new EarlyElections(
@@ -285,9 +286,9 @@ export class CoreLoop {
     }
     // At startup, a committed but unapplied membership may have prevented an election.
     this.#earlyElections.campaignIfAlone()
-    this.ledgerClock.tick()
+    const { role, leaderId, term, commit, quorumSilentTicks } = this.#core.status()
+    this.ledgerClock.tick({ term, commit, quorumSilentTicks, leaderHeardMs: this.contact.heardMs })
     const nowMs = this.#dependencies.clock.monotonicMs()
-    const { role, leaderId } = this.#core.status()
     this.hungDisks.onTime(nowMs, this.#diskWatch.stuck, role === 'leader' ? 0 : leaderId)
     this.#events.onTime(nowMs)
   }

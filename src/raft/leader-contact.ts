@@ -30,6 +30,11 @@ export class LeaderContact {
     if (message.type === 'heartbeat') this.#compactable = message.compactable
   }
 
+  /** The monotonic time at which a leader was last heard; null when never. */
+  get heardMs(): number | null {
+    return this.#heardMs
+  }
+
   /** Monotonic ms since a leader was heard; null when never. */
   ageMs(nowMs: number): number | null {
     return this.#heardMs === null ? null : nowMs - this.#heardMs

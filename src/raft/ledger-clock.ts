@@ -4,6 +4,7 @@
 import type { Membership, RaftNode } from './core/index.js'
 import { ElapsedTime } from './elapsed-time.js'
 import type { EntryClock } from './entry-clock.js'
+import { type Outage, OutageWatch, type QuorumFacts } from './outage-watch.js'
 import type { Clock, StateMachine } from './ports.js'
 
 const SECOND_MS = 1_000
@@ -14,6 +15,8 @@ export const CLOCK_STEP_MS = 600_000
 const SLEW_DIVISOR = 100
 /** An idle leader writes an entry after this long, so that the log shows when the cluster last ran. */
 const IDLE_ENTRY_MS = 60_000
+/** A pause of expiry counts only running time, so the log must show that time even if the nodes soon fail again. */
+const PAUSED_IDLE_ENTRY_MS = 5 * SECOND_MS
 /** A larger gap at startup is treated as a clock error, past or present, rather than as downtime. */
 const DOWNTIME_MAX_MS = 365 * 24 * HOUR_MS
 /** For this long after the time was set back, a large gap at startup is treated as a clock error, not as downtime. */
@@ -38,6 +41,10 @@ export type ClockReading = {
   readonly briefStandstillMs: number
   /** This node became leader after a restart without hearing from another leader. */
   readonly isStart: boolean
+  /** The latest periods without a running quorum that ended under this leader, oldest first. */
+  readonly outages: readonly Outage[]
+  /** Whether a quorum runs now, and any outage before it is in `outages`. */
+  readonly isSettled: boolean
 }
 
 /**
@@ -58,17 +65,19 @@ export type LedgerClockDependencies = {
   readonly clock: Clock
   readonly entryClock: EntryClock
   readonly stateMachine: StateMachine
+  readonly electionMs: number
 }
 
 export class LedgerClock {
   readonly #dependencies: LedgerClockDependencies
   readonly #elapsed: ElapsedTime
+  readonly #outageWatch: OutageWatch
   /** A timestamp and the elapsed time at which it was valid. Later timestamps are extrapolated from it. */
   #anchor: { readonly stampMs: number; readonly atMs: number }
   #lastIndex: number
   /** The last entry was read from disk, so its age is unknown. */
   #isFromDisk = true
-  #leadership: Omit<ClockReading, 'differenceMs'> | null = null
+  #leadership: Omit<ClockReading, 'differenceMs' | 'outages' | 'isSettled'> | null = null
   /** When this node, as leader, began to wait for another voter's clock. */
   #tiedSinceMs: number | null = null
   #lastTickMs: number
@@ -77,7 +86,7 @@ export class LedgerClock {
   #backlog = { ageMaxMs: 0, untilMs: 0 }
 
   constructor(dependencies: LedgerClockDependencies) {
-    const { core, clock } = dependencies
+    const { core, clock, electionMs } = dependencies
     this.#dependencies = dependencies
     this.#elapsed = new ElapsedTime(clock)
     const { index, timeMs } = core.lastEntry
@@ -85,6 +94,13 @@ export class LedgerClock {
     this.#lastTickMs = this.#elapsed.nowMs()
     this.#lastTurnMs = this.#lastTickMs
     this.#anchor = { stampMs: timeMs, atMs: this.#lastTickMs }
+    const elapsedMs = () => this.#elapsed.nowMs()
+    this.#outageWatch = new OutageWatch({
+      core,
+      electionMs,
+      elapsedMs,
+      stampMs: () => this.stampMs(),
+    })
   }
 
   /**
@@ -127,23 +143,26 @@ export class LedgerClock {
     return Math.max(0, Math.min(ageMaxMs, this.#unroundedStampMs() - entryMs))
   }
 
-  /** Called on every tick, but acts only once a second. */
-  tick(): void {
+  /** Called on every tick. The timestamps are adjusted only once a second. */
+  tick(facts: QuorumFacts): void {
     const nowMs = this.#elapsed.nowMs()
+    this.#outageWatch.tick(facts, this.#leadership !== null, nowMs)
     const elapsedMs = nowMs - this.#lastTickMs
     if (elapsedMs < SECOND_MS) return
     this.#lastTickMs = nowMs
     this.#elapsed.detectSuspend()
     if (this.#leadership === null) return
-    const { core } = this.#dependencies
+    const { core, stateMachine } = this.#dependencies
     const differenceMs = this.#differenceMs()
     if (differenceMs !== null && Math.abs(differenceMs) <= CLOCK_STEP_MS) {
       const slewMsMax = elapsedMs / SLEW_DIVISOR
       this.#advance(Math.max(-slewMsMax, Math.min(slewMsMax, differenceMs)))
     }
     const lastMs = core.lastEntry.timeMs
+    const isPaused = stateMachine.time?.pauses?.some(({ untilMs }) => untilMs > lastMs)
+    const idleMs = isPaused ? PAUSED_IDLE_ENTRY_MS : IDLE_ENTRY_MS
     // `lastMs` is 0 while no entry has a timestamp.
-    if (lastMs > 0 && this.#unroundedStampMs() - lastMs >= IDLE_ENTRY_MS)
+    if (lastMs > 0 && this.#unroundedStampMs() - lastMs >= idleMs)
       core.appendEmptyEntry(this.stampMs())
   }
 
@@ -167,7 +186,9 @@ export class LedgerClock {
 
   /** null on a node that does not lead. */
   reading(): ClockReading | null {
-    return this.#leadership && { ...this.#leadership, differenceMs: this.#differenceMs() }
+    if (this.#leadership === null) return null
+    const { outages, isSettled } = this.#outageWatch
+    return { ...this.#leadership, differenceMs: this.#differenceMs(), outages, isSettled }
   }
 
   #unroundedStampMs(): number {

@@ -107,6 +107,8 @@ export type StateTime = {
   readonly addedMs: number
   /** Entry time at which the clock was last set back; null = never. */
   readonly setBackMs: number | null
+  /** The pauses of expiry, each with the entry time at which it ends. */
+  readonly pauses?: readonly { readonly untilMs: number }[] | undefined
 }
 
 /**

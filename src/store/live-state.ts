@@ -155,8 +155,8 @@ export class LiveState {
 
   /** Clock corrections: the offset from entry time to cluster time, and when the clock was last set back. */
   get time(): StateTime {
-    const { addedMs = 0, setBackMs = null } = this.#rows.state.cluster?.time ?? {}
-    return { addedMs, setBackMs }
+    const { addedMs = 0, setBackMs = null, pauses } = this.#rows.state.cluster?.time ?? {}
+    return { addedMs, setBackMs, pauses }
   }
 
   /** The history hash at that index; null if it was pruned or is not applied yet. */

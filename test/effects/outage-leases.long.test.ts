@@ -40,10 +40,11 @@ async function told(seconds: number) {
 }
 
 t.test('an address is kept for the time that its client was told, and not much longer', async t => {
+  // Each lease outlasts the pause of expiry, which is an hour at most.
   for (const [seconds, errorMs, isCorrected] of [
     [7200, 30 * DAY_MS, false],
     [7200, 30 * DAY_MS, true],
-    [600, 9 * MINUTE_MS, false],
+    [3600, 9 * MINUTE_MS, false],
   ] as const) {
     const { world, isAccepted, runToEnd, taken } = await told(seconds)
     await world.shutDownFor(10_000, errorMs)
@@ -74,12 +75,12 @@ t.test('after a real outage, count frees the leases that were not renewed', asyn
 })
 
 t.test('keep does not extend a lease twice', async t => {
-  const { world, isAccepted, runToEnd } = await told(600)
+  const { world, isAccepted, runToEnd } = await told(7200)
   await world.shutDownFor(10_000, DAY_MS)
   await world.run(MINUTE_MS)
   t.ok(await isAccepted({ type: 'clock.settle', keep: true }))
   await runToEnd(-10_000)
   t.notOk(await isAccepted(lease(9, LEASED)))
-  await runToEnd(2 * MINUTE_MS)
+  await runToEnd(5 * MINUTE_MS)
   t.ok(await isAccepted(lease(9, LEASED)))
 })

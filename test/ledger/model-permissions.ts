@@ -7,7 +7,7 @@ type Need = Permission | 'cluster'
 const patterns: readonly (readonly [need: Need, types: RegExp])[] = [
   [
     'cluster',
-    /^(genesis|sweep|expire|prune|clock\.(set|move)|member\.(update|forget)|invitation\.(use|end))$/,
+    /^(genesis|sweep|expire|prune|clock\.(set|move|pause)|member\.(update|forget)|invitation\.(use|end))$/,
   ],
   ['cluster', /^(login|provider|signing-key|secret|shares|deliveries|alerts?|row|allocations)\./],
   ['cluster', /^dhcp\.(lease|end|promise|give-up|wires)$|^sightings\.sweep$|^record\.apply$/],

@@ -13,6 +13,7 @@ import { dhcp } from './golden-chapters/dhcp.js'
 import { dnsUpdates } from './golden-chapters/dns-updates.js'
 import { dualStackHosts } from './golden-chapters/dual-stack.js'
 import { endings } from './golden-chapters/endings.js'
+import { expiryPauses } from './golden-chapters/expiry-pauses.js'
 import { forcedDeletions } from './golden-chapters/forced-deletions.js'
 import { formerGateways } from './golden-chapters/former-gateways.js'
 import { fullOutsideRanges } from './golden-chapters/full-outside-ranges.js'
@@ -141,6 +142,7 @@ function record(): readonly ApplyEntry[] {
   grantEnds(script)
   poolContents(script)
   endings(script)
+  expiryPauses(script)
   return script.entries
 }
 

@@ -23,6 +23,7 @@ import {
   type Network,
   ownAddress,
   type SharedWire,
+  servedUntilMs,
 } from '../../ledger/index.js'
 import { IMPORTED_TAG, withHostSettings } from '../../lib/index.js'
 import type { DhcpReads } from '../../service/index.js'
@@ -208,8 +209,9 @@ export function nak(reason: Reason): Verdict {
 }
 
 /** The lease time to tell the client, limited by the expiry of a static address. Below 1 if no time is left. */
-export function secondsFor({ scope, nowMs }: Exchange, own: Allocation | null): number {
-  const leftMs = own?.expiresMs && !isDhcpLease(own) ? own.expiresMs - nowMs : Infinity
+export function secondsFor({ reads, scope, nowMs }: Exchange, own: Allocation | null): number {
+  const leftMs =
+    own?.expiresMs && !isDhcpLease(own) ? servedUntilMs(reads.cluster(), own) - nowMs : Infinity
   return Math.min(leaseSecondsOf(scope, own), leaseSecondsWithin(leftMs))
 }
 

@@ -1,11 +1,12 @@
 // Maintains cluster time, the replicated clock by which leases expire. The job runs on the leader and records any
 // "standstill": a period in which all nodes were down. If the voters' wall clocks stay far from cluster time, it makes
-// the time jump ("step") to them, and shifts all pending expiry times to match.
+// the time jump ("step") to them, and shifts all pending expiry times to match. After any period without a running
+// quorum, it pauses expiry.
 
-import type { GatewayView } from '../../gateway/index.js'
 import { type ClusterTime, DOWNTIME_GRACE_MS, graceEndMs } from '../../ledger/index.js'
-import { activities, deferred, type Log, roughDuration } from '../../lib/index.js'
+import { activities, deferred, roughDuration } from '../../lib/index.js'
 import { runLoggingErrors, submitJobCommand } from '../job-commands.js'
+import { type Outage, OutageRecorder, type OutageRecorderDependencies } from './outage-recorder.js'
 
 export type ClockJobOptions = {
   /** Clock differences up to this size are corrected without this job, ms. */
@@ -18,6 +19,8 @@ export type ClockJobOptions = {
 
 export const clockJobDefaults = { everyMs: 1_000, steadyMs: 60_000 } as const
 
+/** A new leader polls this many times as often, so that it records an outage before it can fail. */
+const SETTLING_POLLS = 10
 /** The difference counts as stable while it varies by no more than this. */
 const TOLERANCE_MS = 30_000
 /** After expiry times were shifted, pruning history by age pauses for this long. */
@@ -38,10 +41,13 @@ type ClockReading = {
   readonly briefStandstillMs: number
   /** This node became leader after a restart, without hearing from another leader. */
   readonly isStart: boolean
+  /** The latest periods without a running quorum that ended under this leader, oldest first. */
+  readonly outages: readonly Outage[]
+  /** Whether a quorum runs now, and any outage before it is in `outages`. */
+  readonly isSettled: boolean
 }
 
-export type ClockJobDependencies = {
-  readonly gateway: Pick<GatewayView, 'submit'>
+export type ClockJobDependencies = OutageRecorderDependencies & {
   /** The term in which this node leads; null while it does not. */
   readonly leadingTerm: () => number | null
   /** The listener fires when this node becomes leader, and possibly at other times. Returns an unsubscribe function. */
@@ -61,7 +67,6 @@ export type ClockJobDependencies = {
     monotonicMs(): number
     after(delayMs: number, callback: () => void): () => void
   }
-  readonly log: Pick<Log, 'warn'>
 }
 
 /** State kept for one term of leadership. */
@@ -79,6 +84,7 @@ type TermState = {
 export class ClockJob {
   readonly #options: ClockJobOptions
   readonly #dependencies: ClockJobDependencies
+  readonly #outages: OutageRecorder
   readonly #unsubscribe: () => void
   readonly #firstCheck = deferred<void>()
   #termState: TermState | null = null
@@ -89,6 +95,7 @@ export class ClockJob {
   constructor(options: ClockJobOptions, dependencies: ClockJobDependencies) {
     this.#options = options
     this.#dependencies = dependencies
+    this.#outages = new OutageRecorder(dependencies)
     this.#unsubscribe = dependencies.onStatus(() => {
       if (dependencies.leadingTerm() !== null) void this.#run()
     })
@@ -106,18 +113,24 @@ export class ClockJob {
     return this.#firstCheck.promise
   }
 
-  /** Whether expiry is suspended because expiry times are being shifted or downtime has not been recorded yet. */
+  /** Whether expiry is suspended because expiry times are being shifted, or an outage may not be recorded yet. */
   get isExpirySuspended(): boolean {
     const { reading, time, clock } = this.#dependencies
     if ((time()?.movingMs ?? 0) !== 0) return true
     const termState = this.#currentTermState()
-    if (termState === null || termState.hasRecordedDowntime) return false
     const clockReading = reading()
     // A leader that has just started must apply its log before it knows whether there was downtime.
-    if (clockReading === null) return true
+    if (termState === null || clockReading === null || !clockReading.isSettled) return true
+    if (this.#outages.suspendsExpiry(clockReading.outages, this.#now())) return true
+    if (termState.hasRecordedDowntime) return false
     if (clockReading.standstillMs === 0) return this.#owesBriefDowntime(termState, clockReading)
     // Until the downtime has been recorded, the leader enforces the grace period itself.
     return clock.monotonicMs() - termState.sinceMs < DOWNTIME_GRACE_MS
+  }
+
+  #now() {
+    const { time, timeMs } = this.#dependencies
+    return { timeMs: timeMs(), addedMs: time()?.addedMs ?? 0 }
   }
 
   async #run(): Promise<void> {
@@ -130,7 +143,9 @@ export class ClockJob {
     this.#busy = false
     // Resolve even after a failure: a wrong date is no reason to refuse all requests.
     if (this.#termState !== null) this.#firstCheck.resolve()
-    if (!this.#closed) this.#cancel = clock.after(this.#options.everyMs, () => void this.#run())
+    const isSettling = this.#termState !== null && this.#dependencies.reading()?.isSettled === false
+    const delayMs = this.#options.everyMs / (isSettling ? SETTLING_POLLS : 1)
+    if (!this.#closed) this.#cancel = clock.after(delayMs, () => void this.#run())
   }
 
   #currentTermState(): TermState | null {
@@ -155,6 +170,7 @@ export class ClockJob {
     const termState = this.#currentTermState()
     const [clockReading, clusterTime] = [reading(), time()]
     if (termState === null || clockReading === null || clusterTime === null) return
+    await this.#outages.record(clockReading.outages, this.#now())
     // A non-zero `movingMs` means that a shift of expiry times is unfinished.
     if (clusterTime.movingMs !== 0) await this.#shiftExpiries(termState)
     else if (clockReading.standstillMs > 0 && !termState.hasRecordedDowntime)
@@ -296,8 +312,6 @@ export class ClockJob {
     if (dueMs !== null && dueMs <= timeMs() && !effectsOff())
       await submitJobCommand(gateway, { type: 'clock.settle', keep: false })
   }
-
-  /** The command carries the number of `corrections` so far, so that two leaders cannot correct the same error. */
 }
 
 function leaseCountText(count: number): string {

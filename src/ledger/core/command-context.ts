@@ -32,6 +32,7 @@ import { indexHolders } from './claims/holder-index.js'
 import { INDEXED_HOST_FIELDS, indexHost } from './dhcp/host-index.js'
 import type { NameCache } from './dns/name-cache.js'
 import type { Allocation, Origin } from './entities.js'
+import { expiryCutoffAt } from './expiry-grace.js'
 import type { CommandTable } from './feature.js'
 import type { Change } from './history/change.js'
 import { outdateGroups } from './history/outdated-groups.js'
@@ -149,11 +150,11 @@ export class CommandContext {
   }
 
   /**
-   * Leases and reservations that end by this time have expired. Normally this is `timeMs`. For a grace period after the
-   * whole cluster was down, the downtime (`waitingMs`) is subtracted, so that clients have time to renew.
+   * Leases and reservations that end by this time have expired. Normally this is `timeMs`. For a grace period after an
+   * outage it is earlier, so that clients have time to renew.
    */
   get expiryCutoffMs(): number {
-    return this.timeMs - (this.state.cluster?.time?.waitingMs ?? 0)
+    return expiryCutoffAt(this.state.cluster?.time, this.timeMs)
   }
 
   /**

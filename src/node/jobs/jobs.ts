@@ -22,7 +22,14 @@ import {
   webhookJobDefaults,
 } from '../../effects/index.js'
 import { alertEvent, watchEvent } from '../../http/index.js'
-import { type ClusterTime, mayActFor, UNCORRECTED_TIME } from '../../ledger/index.js'
+import {
+  type ClusterTime,
+  expiryCutoffAt,
+  mayActFor,
+  pausedEndMs,
+  RECOVERY_VERSION,
+  UNCORRECTED_TIME,
+} from '../../ledger/index.js'
 import { CLOCK_STEP_MS, systemClock } from '../../raft/index.js'
 import { watchForReset } from '../admin-reset.js'
 import { addWebhookGauge, mailMetrics, webhookMetrics } from '../metrics/node-metrics.js'
@@ -106,6 +113,8 @@ function startClockJob(opened: NodeResources, { gateway, driver }: RunningMember
       timeMs: () => driver.entryTimeMs(),
       effectsOff: () => effectsOff(opened),
       keepsDhcpLeases: () => store.reads.plan.scopes().length > 0,
+      canPauseExpiry: () => (store.reads.cluster()?.commandVersion ?? 1) >= RECOVERY_VERSION,
+      nextDueMs: () => store.reads.nextDueMs(),
       expiredCountAt: timeMs => store.reads.expiredCountAt(timeMs),
       clock: systemClock,
       log,
@@ -143,10 +152,14 @@ function startLeaderJobs(
       isLeader: () => driver.roleStatus().role === 'leader',
       effectsOff: () => store.reads.cluster()?.effects === 'off',
       nextDueMs: () => store.reads.nextDueMs(),
+      pausedForMs: dueMs => pausedEndMs(clusterTimeOf(opened), dueMs) - driver.entryTimeMs(),
       isExpirySuspended: () => clockJob.isExpirySuspended,
       hasPendingDeletions: () =>
         store.reads.hasPendingDeletions() && store.reads.pendingRows().canSweep(),
-      firstRow: job => store.reads.pendingRows().first(job, expiryTimeMs(opened, member)),
+      firstRow: job =>
+        store.reads
+          .pendingRows()
+          .first(job, expiryCutoffAt(clusterTimeOf(opened), driver.entryTimeMs())),
       openJobs: limit => store.reads.jobs.openJobs(limit),
       hasDataToTidy: before => store.reads.personal.hasRowsToTidy(before),
       storedRows: () => store.reads.retentionStats(),

@@ -163,7 +163,9 @@ export function explainClient(
   // A rule must not tell a member which MACs the hidden networks have.
   const asSeen = visibility && {
     isKnownMac: (mac: string) =>
-      view.reads.macPage(mac, null, WITH_MAC_MAX).some(claim => makesKnown(claim, nowMs)),
+      view.reads
+        .macPage(mac, null, WITH_MAC_MAX)
+        .some(claim => makesKnown(claim, whole.cluster(), nowMs)),
   }
   const others = wire?.networks.filter(({ id }) => id !== asked.id) ?? []
   const scopes = [asked, ...others].flatMap(stored => {

@@ -152,7 +152,12 @@ function orderedTime(time: ClusterTime): ClusterTime {
     setBackMs,
     movingMs,
   }
-  return { ...first, ...omitUndefined({ shiftedMs: time.shiftedMs, keptMs: time.keptMs }) }
+  const pauses = time.pauses?.map(({ sinceMs, resumedMs, untilMs }) => ({
+    sinceMs,
+    resumedMs,
+    untilMs,
+  }))
+  return { ...first, ...omitUndefined({ shiftedMs: time.shiftedMs, keptMs: time.keptMs, pauses }) }
 }
 
 function orderedMember(member: Member): Member {

@@ -17,7 +17,8 @@ const clockKey = ['clock']
 export function PausedExpiry(): ReactNode {
   const isAdmin = useHasPermission('admin')
   const effects = useData(effectsKey, { path: '/api/v1/effects' }, isAdmin)
-  const overdueCount = useData(clockKey, { path: '/api/v1/cluster/clock' }, isAdmin)?.waiting ?? 0
+  const clock = useData(clockKey, { path: '/api/v1/cluster/clock' }, isAdmin)
+  const overdueCount = clock?.waiting ?? 0
   const setEffectsEnabled = async (enabled: boolean): Promise<void> => {
     await call({ method: 'POST', path: '/api/v1/effects', body: { enabled } })
     await queryClient.invalidateQueries({ queryKey: effectsKey })
@@ -43,7 +44,9 @@ export function PausedExpiry(): ReactNode {
       {isAdmin && overdueCount > 0 && (
         <section className="waits">
           <p>{t('expiredDuringOutage', { n: overdueCount })}</p>
-          <ActionButton work={() => resolveOutage('keep')}>{t('extendByDowntime')}</ActionButton>
+          {clock?.standstill_seconds !== 0 && (
+            <ActionButton work={() => resolveOutage('keep')}>{t('extendByDowntime')}</ActionButton>
+          )}
           <ActionButton work={() => resolveOutage('count')}>{t('expireNow')}</ActionButton>
         </section>
       )}

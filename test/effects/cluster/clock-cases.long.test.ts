@@ -236,7 +236,7 @@ t.test(
       await world.shutDownFor(10 * HOUR_MS)
       const granted = await world.createLease(5 * HOUR_MS)
       // The command behind both `ipam clock count` and `ipam clock keep`.
-      await world.submitToLeader({ type: 'clock.settle', keep })
+      await world.submitToLeader({ type: 'clock.settle', keep, isConfirmed: !keep })
       await world.run(30_000)
       t.equal(await world.isLive(ended), keep)
       if (keep)

@@ -16,7 +16,11 @@ const START_MS = Date.UTC(2027, 0, 1)
  * null while a new leader has not yet compared the clocks.
  */
 async function leaderThatCannotWrite(
-  reading: { differenceMs: number; standstillMs: number } | null,
+  reading: {
+    differenceMs: number
+    standstillMs: number
+    outages?: { sinceMs: number; untilMs: number }[]
+  } | null,
 ) {
   const clock = new SimClock()
   const node = clock.node()
@@ -34,7 +38,16 @@ async function leaderThatCannotWrite(
       },
       leadingTerm: () => 3,
       onStatus: () => () => {},
-      reading: () => reading && { ...reading, isStart: false, briefStandstillMs: 0 },
+      reading: () =>
+        reading && {
+          isStart: false,
+          briefStandstillMs: 0,
+          outages: [],
+          isSettled: true,
+          ...reading,
+        },
+      canPauseExpiry: () => false,
+      nextDueMs: () => START_MS,
       keepsDhcpLeases: () => false,
       time: () => UNCORRECTED_TIME,
       timeMs: () => START_MS + clock.nowMs,
@@ -73,6 +86,17 @@ t.test('expiry is suspended for an hour after a standstill that could not be rec
   t.match(submitted[0], { type: 'clock.set', how: 'standstill', byMs: 10 * HOUR_MS })
   await clock.run(20_000)
   t.notOk(job.isExpirySuspended)
+})
+
+t.test('a leader pauses expiry by itself while the command version is too old', async t => {
+  const outage = { sinceMs: START_MS - 10_000, untilMs: START_MS }
+  const reading = { differenceMs: 0, standstillMs: 0, outages: [outage] }
+  const { clock, job, submitted } = await leaderThatCannotWrite(reading)
+  await clock.run(55_000)
+  t.ok(job.isExpirySuspended)
+  await clock.run(10_000)
+  t.notOk(job.isExpirySuspended)
+  t.strictSame(submitted, [])
 })
 
 t.test('nothing expires before a new leader knows whether there was a standstill', async t => {

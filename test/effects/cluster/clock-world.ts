@@ -7,7 +7,12 @@ import {
   LeaderJobs,
   leaderJobsDefaults,
 } from '../../../src/effects/index.js'
-import { type Allocation, type Command, UNCORRECTED_TIME } from '../../../src/ledger/index.js'
+import {
+  type Allocation,
+  type Command,
+  pausedEndMs,
+  UNCORRECTED_TIME,
+} from '../../../src/ledger/index.js'
 import { CLOCK_STEP_MS } from '../../../src/raft/index.js'
 import { allocationOf, GatewayCluster, type GatewayNode } from '../../support/gateway-cluster.js'
 import { SIM_EPOCH_MS } from '../../support/sim-clock.js'
@@ -93,12 +98,14 @@ export class ClockWorld {
     await this.run(3_000)
   }
 
-  /** Kills one node, and starts it again after `durationMs`. */
-  async restart(node: GatewayNode, durationMs: number): Promise<void> {
-    await node.crash()
+  /** Kills the nodes, and starts them again after `durationMs`. */
+  async restart(nodes: readonly GatewayNode[], durationMs: number): Promise<void> {
+    for (const node of nodes) await node.crash()
     await this.run(durationMs)
-    await node.start()
-    this.#startJobs(node)
+    for (const node of nodes) {
+      await node.start()
+      this.#startJobs(node)
+    }
   }
 
   /** Submits a command to the leader and returns its outcome. */
@@ -167,6 +174,8 @@ export class ClockWorld {
         reading: () => driver.clockReading(),
         timeMs: () => driver.entryTimeMs(),
         keepsDhcpLeases: () => store.reads.plan.scopes().length > 0,
+        canPauseExpiry: () => true,
+        nextDueMs: () => store.reads.nextDueMs(),
         expiredCountAt: timeMs => store.reads.expiredCountAt(timeMs),
       },
     )
@@ -177,6 +186,7 @@ export class ClockWorld {
         isLeader: () => driver.roleStatus().role === 'leader',
         onWake: jobWakeups(store, driver),
         nextDueMs: () => store.reads.nextDueMs(),
+        pausedForMs: dueMs => pausedEndMs(time(), dueMs) - driver.entryTimeMs(),
         isExpirySuspended: () => clockJob.isExpirySuspended,
         firstRow: () => null,
         ...{ hasPendingDeletions: () => false, openJobs: () => [], hasDataToTidy: () => false },

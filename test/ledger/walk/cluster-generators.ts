@@ -21,6 +21,10 @@ export const clusterGenerators = {
       : { how: 'clocks', byMs: draw.oneOf(-40, -1, 1, 40) * HOUR_MS }),
     corrections: draw.rarely(99, draw.reads.cluster()?.time?.corrections ?? 0),
   }),
+  'clock.pause': draw => {
+    const untilMs = draw.nowMs - (draw.reads.cluster()?.time?.addedMs ?? 0)
+    return { sinceMs: untilMs - draw.rarely(0, draw.oneOf(10_000, HOUR_MS)), untilMs }
+  },
   'clock.move': draw => ({ rowsMax: draw.rowsMax() }),
   'clock.settle': draw => ({
     keep: draw.chance(0.5),

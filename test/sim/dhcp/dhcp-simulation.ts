@@ -109,7 +109,7 @@ export class DhcpSimulation {
         return
       }
       case 'kill':
-        return world.restart(await world.cluster.leader(), forMs)
+        return world.restart([await world.cluster.leader()], forMs)
       case 'shutdown':
         return world.shutDownFor(forMs)
     }

@@ -1,4 +1,5 @@
 // Checks leases against the simulation's true time, whatever the nodes' clocks say: none may end early or too late.
+import { graceAfter } from '../../../src/ledger/index.js'
 import { type ClockWorld, MINUTE_MS } from '../../effects/cluster/clock-world.js'
 import type { GatewayNode } from '../../support/gateway-cluster.js'
 
@@ -19,8 +20,8 @@ export class LeaseWatch {
   count = 0
   readonly #world: ClockWorld
   #liveLeases: Lease[] = []
-  /** Since when a majority has been awake. */
-  #awakeFromMs = 0
+  /** When the last grace period ends that a frozen majority has earned. */
+  #graceEndMs = 0
 
   constructor(world: ClockWorld) {
     this.#world = world
@@ -53,7 +54,13 @@ export class LeaseWatch {
     for (const { process } of nodes) isSuspended ? process.suspend() : process.pause()
     await this.#world.run(forMs)
     for (const { process } of nodes) process.resume()
-    if (nodes.length > cluster.nodes.length / 2) this.#awakeFromMs = this.#world.trueMs
+    // An election may prolong the outage, and an earlier grace period does not run during it.
+    const outageMs = forMs + MINUTE_MS
+    if (nodes.length > cluster.nodes.length / 2)
+      this.#graceEndMs = Math.max(
+        this.#graceEndMs + outageMs,
+        this.#world.trueMs + graceAfter(outageMs),
+      )
     await this.#world.run(MINUTE_MS)
     const termAfter = (await cluster.leader()).driver.status().term
     if (nodes.length === cluster.nodes.length && termAfter !== term)
@@ -65,7 +72,10 @@ export class LeaseWatch {
 
   /** Runs until every lease should have ended. */
   async settle(): Promise<void> {
-    const lastMs = Math.max(...this.#liveLeases.map(({ fromMs, forMs }) => fromMs + forMs))
+    const lastMs = Math.max(
+      this.#graceEndMs,
+      ...this.#liveLeases.map(({ fromMs, forMs }) => fromMs + forMs),
+    )
     await this.run(lastMs + CLOCK_TOLERANCE_MS + LATE_MS + STEP_MS - this.#world.trueMs)
   }
 
@@ -81,7 +91,7 @@ export class LeaseWatch {
         this.findings.push(
           `lease ${id} of ${forMs / MINUTE_MS} min ended ${minutes(earlyMs)} early`,
         )
-      const lateMs = trueMs - Math.max(endMs, this.#awakeFromMs)
+      const lateMs = trueMs - Math.max(endMs, this.#graceEndMs)
       if (isLive && lateMs > CLOCK_TOLERANCE_MS + LATE_MS)
         this.findings.push(`lease ${id} of ${forMs / MINUTE_MS} min is ${minutes(lateMs)} overdue`)
       return isLive && lateMs <= CLOCK_TOLERANCE_MS + LATE_MS

@@ -1,4 +1,4 @@
-// ipam clock [status | count | keep]: shows cluster time and handles leases that expired while all nodes were down.
+// ipam clock [status | count | keep]: shows cluster time and handles leases that expired during an outage.
 
 import { Argument, Command } from 'commander'
 import type { Api } from '../../../client/index.js'
@@ -10,7 +10,7 @@ import { EFFECTS_OFF } from '../dhcp/dhcp-text.js'
 const HELP = `
   status  show the cluster time and what is waiting to be released
   count   release everything that expired during the outage, including DHCP leases
-  keep    extend leases and reservations made before the outage by its length`
+  keep    extend leases and reservations made before all nodes were off for over 10 minutes by that time`
 
 export function clockCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('clock'))
@@ -54,11 +54,13 @@ function describeSkew({ clocks_ahead_seconds: ahead }: Api.Clock): string {
 }
 
 function describeDowntime({ standstill_seconds, waiting, released_at }: Api.Clock): string {
+  const leases = waiting === 1 ? '1 lease or reservation' : `${waiting} leases and reservations`
+  if (standstill_seconds === 0 && released_at !== null)
+    return `After an outage, expiry is paused until ${released_at}, so that clients can renew. Overdue so far: ${leases} (to release now: ipam clock count).`
   if (standstill_seconds === 0) return 'No leases are waiting to be released.'
   const downtimeText = `All nodes were off for ${roughDuration(standstill_seconds * 1000)}`
   if (waiting === 0) return `${downtimeText}; no lease or reservation ended meanwhile.`
   // Nothing expires while effects (the leader's jobs) are switched off, as they are after a restore.
   const when = released_at === null ? 'once effects are on' : `at ${released_at}`
-  const leases = waiting === 1 ? '1 lease or reservation' : `${waiting} leases and reservations`
   return `${downtimeText}. ${leases} expired meanwhile and will be released ${when} (to release now: ipam clock count; to keep: ipam clock keep).`
 }

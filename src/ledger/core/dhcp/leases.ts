@@ -7,7 +7,8 @@ import { type AddressRange, rangeContains } from '../../space/address/range.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { holdersOf } from '../claims/holder.js'
 import type { Allocation, Network } from '../entities.js'
-import type { LedgerRows } from '../ports.js'
+import { pausedEndMs } from '../expiry-grace.js'
+import type { ClusterIdentity, LedgerRows } from '../ports.js'
 import { hasHostTerms } from './host.js'
 import { dhcpOf } from './scope.js'
 
@@ -144,6 +145,7 @@ export function isInScope(network: Network, address: bigint, range: RangeLookup)
 }
 
 type DhcpReads = {
+  cluster(): ClusterIdentity | null
   readonly plan: {
     claimsOfClient(network: Network, client: DhcpClient): ClientClaims
     range(id: number): AddressRange | null
@@ -152,23 +154,33 @@ type DhcpReads = {
 
 /** The client's lowest unexpired static address, or else its lease, if that is in one of the scope's ranges. */
 export function ownAddress(
-  { plan }: DhcpReads,
+  reads: DhcpReads,
   network: Network,
   client: DhcpClient,
   nowMs: number,
 ): Allocation | null {
+  const { plan } = reads
   const { lease, withMac } = plan.claimsOfClient(network, client)
   const [lowest] = withMac
     .filter(claim => claim.kind === 'address' && !isDhcpLease(claim))
-    .filter(({ expiresMs }) => expiresMs === null || expiresMs > nowMs)
+    .filter(claim => servedUntilMs(reads.cluster(), claim) > nowMs)
     .sort((a, b) => Number(a.first - b.first))
   return lowest ?? (lease && isInScope(network, lease.first, id => plan.range(id)) ? lease : null)
 }
 
+/** Until when DHCP serves a static address. That includes a pause of expiry after an outage. */
+export function servedUntilMs(cluster: ClusterIdentity | null, { expiresMs }: Allocation): number {
+  return expiresMs === null ? Infinity : pausedEndMs(cluster?.time, expiresMs)
+}
+
 /** Whether this allocation makes its MACs `known` to DHCP rules. A lease imported from another server does not. */
-export function makesKnown(claim: Allocation, nowMs: number): boolean {
-  const { status, kind, family, vrfId, expiresMs } = claim
+export function makesKnown(
+  claim: Allocation,
+  cluster: ClusterIdentity | null,
+  nowMs: number,
+): boolean {
+  const { status, kind, family, vrfId } = claim
   const isStatic = kind === 'address' && !isDhcpLease(claim) && !isImportedLease(claim)
-  const isLive = status === 'allocated' && (expiresMs === null || expiresMs > nowMs)
+  const isLive = status === 'allocated' && servedUntilMs(cluster, claim) > nowMs
   return isStatic && isLive && family === 4 && vrfId === DEFAULT_VRF_ID
 }

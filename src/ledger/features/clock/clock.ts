@@ -19,6 +19,7 @@ import { COMMAND_ROWS_MAX, SIGHTING_REFRESH_MS } from '../../declarations/limits
 import { replaceUser } from '../identity/users.js'
 import { type ClusterTime, UNCORRECTED_TIME } from './entities.js'
 import { extendForClients, givenSinceStart } from './kept-leases.js'
+import { withoutPauses, withShorterOutage } from './pauses.js'
 import { shiftExpiry } from './shift-expiry.js'
 
 /** 2020-01-01. A clock showing an earlier time was never set. */
@@ -94,7 +95,7 @@ function reduceDowntime(
     reduced = { ...shifted(context, reduced, movingMs), keptMs }
     if (keptMs === 0) reduced = withoutKept(context, reduced)
   }
-  setTime(context, cluster, reduced, -backMs)
+  setTime(context, cluster, withShorterOutage(reduced, backMs), -backMs)
 }
 
 /** Shifts all pending expiry times by the clock correction. */
@@ -193,7 +194,8 @@ export function shiftExpiryBatch(
 
 /**
  * Ends the grace period after downtime: overdue leases now expire or, with `keep`, are extended by the downtime.
- * DHCP leases are extended already; an operator can take that back, also after the grace period.
+ * DHCP leases are extended already; an operator can take that back, also after the grace period. Only that request
+ * ends the pauses of expiry early.
  */
 export function endDowntimeGrace(
   context: CommandContext,
@@ -201,10 +203,14 @@ export function endDowntimeGrace(
 ): Decision {
   const { rows, state, stampMs } = context
   const { cluster } = state
-  const time = cluster?.time
-  if (cluster === null || time === undefined) return done()
-  const backMs = isConfirmed && !keep ? (time.keptMs ?? 0) : 0
-  if (time.waitingMs === 0 && backMs === 0) return done()
+  if (cluster?.time === undefined) return done()
+  const releasesNow = isConfirmed === true && !keep
+  const time = releasesNow ? withoutPauses(cluster.time) : cluster.time
+  const backMs = releasesNow ? (time.keptMs ?? 0) : 0
+  if (time.waitingMs === 0 && backMs === 0) {
+    if (time.pauses !== cluster.time.pauses) save(context, cluster, time)
+    return done()
+  }
   const choice = keep ? 'keep' : 'count'
   if (time.movingMs !== 0)
     return invalid('standstill', choice, 'leases are still moving with the time; try again')

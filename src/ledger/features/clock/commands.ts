@@ -1,7 +1,7 @@
 // Commands that correct cluster time, the replicated clock by which leases expire.
 // The leader proposes them; an operator may also request `clock.settle`.
 import { type AnyCommandOf, command, since } from '../../declarations/command.js'
-import { OUTAGE_VERSION } from '../../declarations/command-versions.js'
+import { OUTAGE_VERSION, RECOVERY_VERSION } from '../../declarations/command-versions.js'
 import { flag, number, oneOf, optional } from '../../declarations/field.js'
 import { clockCorrectionReasons } from '../../declarations/names.js'
 
@@ -18,6 +18,8 @@ export const clockCommands = {
     /** The standstill is too short for a grace period: it only extends what DHCP clients were told. */
     isBrief: since(OUTAGE_VERSION, optional(flag)),
   }),
+  /** Pauses expiry because no quorum ran between these two entry timestamps. */
+  'clock.pause': command(360, RECOVERY_VERSION, 'cluster', { sinceMs: number, untilMs: number }),
   /** Shifts up to `rowsMax` expiry times after a correction. */
   'clock.move': command(151, 7, 'cluster', { rowsMax: number }),
   /** Expires the leases that ran out during downtime. With `keep`, extends all older leases by the downtime instead. */

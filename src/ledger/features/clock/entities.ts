@@ -30,12 +30,29 @@ export type ClusterTime = {
    * empty and nothing waits, and while downtime from before command version 14 waits.
    */
   readonly keptMs?: number
+  /** From command version 21, oldest first. A pause that is over stays until the next one begins. */
+  readonly pauses?: readonly ExpiryPause[]
 }
 
-/** Minimum grace period for leases that ran out during downtime, as clocks may be wrong right after startup. */
-export const DOWNTIME_GRACE_MS = 3_600_000
+/** After an outage, whatever was not yet due when it began does not expire. All three fields are entry timestamps. */
+export type ExpiryPause = {
+  readonly sinceMs: number
+  /** When the outage ended. */
+  readonly resumedMs: number
+  readonly untilMs: number
+}
 
-/** The cluster time at which the grace period after downtime ends; null if there is none. */
+/** The longest grace period after an outage. It also covers clocks that are wrong right after startup. */
+export const DOWNTIME_GRACE_MS = 3_600_000
+/** An outage of ten minutes earns the longest grace period. */
+const GRACE_PER_OUTAGE_MS = 6
+
+/** For how long expiry pauses after an outage of this length. */
+export function graceAfter(outageMs: number): number {
+  return Math.min(DOWNTIME_GRACE_MS, GRACE_PER_OUTAGE_MS * outageMs)
+}
+
+/** The cluster time at which `waitingMs` stops counting; null if it is 0. */
 export function graceEndMs({ waitingMs, setMs, addedMs }: ClusterTime): number | null {
   return waitingMs === 0 ? null : setMs + addedMs + DOWNTIME_GRACE_MS
 }

@@ -217,3 +217,26 @@ t.test('idempotency keys are not kept longer because a clock was ahead', async t
   world.result(setClock(world, 'clocks', -3650 * DAY_MS))
   t.equal(world.rows.idempotencyRecord('key')?.timeMs, START_MS)
 })
+
+t.test('each outage pauses expiry until the cluster has run for six times its length', async t => {
+  const world = worldWithNetwork(t)
+  const outage = (durationMs: number): void => {
+    const sinceMs = world.timeMs
+    world.timeMs += durationMs
+    world.result({ type: 'clock.pause', sinceMs, untilMs: world.timeMs })
+  }
+  const endedAfter = (durationMs: number) => {
+    world.timeMs += durationMs
+    return world.result(expire())
+  }
+  const renewed = lease(world, 5_000)
+  for (const ttlMs of [5_000, 70_000]) lease(world, ttlMs)
+  outage(10_000)
+  t.strictSame(endedAfter(50_000), slice(0, false))
+  world.result(renew(renewed.id, HOUR_MS))
+  outage(20_000)
+  t.strictSame(endedAfter(9_000), slice(0, false), 'the second outage does not count as time')
+  t.strictSame(endedAfter(2_000), slice(1, false), 'nor does it restart the first pause')
+  t.strictSame(endedAfter(108_000), slice(0, false))
+  t.strictSame(endedAfter(2_000), slice(1, false))
+})

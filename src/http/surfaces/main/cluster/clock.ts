@@ -1,8 +1,8 @@
-// /api/v1/cluster/clock (and /cluster/clock): the cluster time used for leases, and the expiries deferred after a
-// full outage. Also available on a standalone node.
+// /api/v1/cluster/clock (and /cluster/clock): the cluster time used for leases, and the expiries deferred after an
+// outage. Also available on a standalone node.
 
 import { Type } from '@sinclair/typebox'
-import { graceEndMs, UNCORRECTED_TIME } from '../../../../ledger/index.js'
+import { graceEndMs, pausedEndMs, UNCORRECTED_TIME } from '../../../../ledger/index.js'
 import { type LeaderView, tryLeaderView } from '../../../../service/index.js'
 import { timestamp, timestampOrNull } from '../../../answer/timestamps.js'
 import { view } from '../../../answer/view.js'
@@ -19,6 +19,13 @@ const tag = 'Cluster'
  */
 const clockStateOf = ({ service }: App) =>
   service.nodeView.reads.cluster()?.time ?? UNCORRECTED_TIME
+
+/** When the grace period after an outage ends; null if there is none. */
+function releaseMsOf(app: App): number | null {
+  const [time, nowMs] = [clockStateOf(app), app.nowMs()]
+  const pauseEndMs = pausedEndMs(time, nowMs)
+  return pauseEndMs > nowMs ? Math.max(pauseEndMs, graceEndMs(time) ?? 0) : graceEndMs(time)
+}
 
 export const Clock = view<App, LeaderView | null>('Clock', {
   time: [
@@ -39,26 +46,24 @@ export const Clock = view<App, LeaderView | null>('Clock', {
   standstill_seconds: [
     Type.Integer({
       description:
-        'How long the whole cluster was down, if leases that expired then await release; otherwise 0.',
+        'How long all nodes were off, if that was more than 10 minutes and leases that expired then await release; otherwise 0.',
     }),
     app => Math.round(clockStateOf(app).waitingMs / 1000),
   ],
   waiting: [
     Type.Integer({ description: 'Leases, holds and reservations awaiting release.' }),
-    app =>
-      clockStateOf(app).waitingMs === 0
-        ? 0
-        : app.service.nodeView.reads.expiredCountAt(app.nowMs()),
+    app => (releaseMsOf(app) === null ? 0 : app.service.nodeView.reads.expiredCountAt(app.nowMs())),
   ],
   released_at: [
     Type.String({
       nullable: true,
-      description: 'When they will be released; null if there are none or effects are off.',
+      description:
+        'When the grace period after an outage ends; null if there is none or effects are off.',
     }),
     app => {
       // "Effects" are background work such as lease expiry; an admin can switch them off.
       const effectsAreOff = app.service.nodeView.reads.cluster()?.effects === 'off'
-      return effectsAreOff ? null : timestampOrNull(graceEndMs(clockStateOf(app)))
+      return effectsAreOff ? null : timestampOrNull(releaseMsOf(app))
     },
   ],
   ends_moving: [
@@ -90,7 +95,7 @@ const readClock = defineRoute({
   paths: ['/api/v1/cluster/clock', '/cluster/clock'],
   id: 'clock',
   tag,
-  summary: 'Read cluster time and the releases pending after a full outage',
+  summary: 'Read cluster time and the releases pending after an outage',
   permission: 'read',
   reads: true,
   answers: { 200: { description: 'The current state.', schema: Clock.schema } },
@@ -104,16 +109,16 @@ const settleClock = defineRoute({
   paths: ['/api/v1/cluster/clock', '/cluster/clock'],
   id: 'settleClock',
   tag,
-  summary: 'Release or extend leases that expired during a full outage',
+  summary: 'Release or extend leases that expired during an outage',
   description:
-    'Without this request they are released an hour after startup, unless effects are off; DHCP leases keep the time that they had left at the outage.',
+    'Without this request they are released after six times the length of the outage, or an hour at most, unless effects are off. After all nodes were off, DHCP leases keep the time that they had left.',
   permission: 'admin',
   body: Type.Object(
     {
       standstill: Type.String({
         enum: ['count', 'keep'],
         description:
-          'count: release them now, DHCP leases too. keep: extend all leases and reservations from before the outage by its duration.',
+          'count: release them now, DHCP leases too. keep: extend all leases and reservations from before the outage by `standstill_seconds`.',
       }),
     },
     { additionalProperties: false },
