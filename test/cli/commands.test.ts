@@ -38,7 +38,8 @@ t.test('everyday commands: add a network, allocate, release, delete', async t =>
   })
   t.match(await cli('network', 'stats', 'net-1'), { code: 0, out: /allocated_ips: +5\n/ })
   t.match(await cli('release', 'alloc-1'), { code: 0, out: 'alloc-1 released.\n' })
-  t.match(await cli('release', '10.0.0.2'), { code: 0, out: '10.0.0.2 released.\n' })
+  const run = '10.0.0.2-10.0.0.4'
+  t.match(await cli('release', run), { code: 0, out: `${run} released.\n` })
   t.match(await cli('list', '-n', 'net-1', '--all'), { code: 0, out: /alloc-1 .* released/ })
   t.match(await cli('release', 'alloc-3'), { code: 0 })
   t.match(await cli('network', 'delete', 'net-1'), { code: 0, out: 'Network net-1 deleted.\n' })

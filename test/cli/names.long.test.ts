@@ -82,7 +82,7 @@ t.test('addresses, ranges and blocks are found in any notation', async t => {
     [['--ip', '2001:db8::a'], '2001:0DB8:0:0:0:0:0:000A'],
     [['--ip', '2001:db8::a'], '2001:DB8::A/128'],
     [['-k', '3'], '2001:db8::1-2001:db8:0::3'],
-    [['-k', '3'], '2001:DB8::1'],
+    [['-k', '3'], '2001:DB8::1-2001:DB8::3'],
     [['--prefix-length', '126'], '2001:DB8::4/126'],
   ]
   for (const [args, name] of cases) {
@@ -90,7 +90,7 @@ t.test('addresses, ranges and blocks are found in any notation', async t => {
     t.match(await cli('release', name), { code: 0, out: `${name} released.\n` }, name)
   }
   await cli('allocate', '-n', 'net-2', '-k', '4')
-  for (const name of ['10.0.0.2', '10.0.0.1-10.0.0.3', '10.0.0.1/32', '10.0.0.1/30'])
+  for (const name of ['10.0.0.1', '10.0.0.2', '10.0.0.1-10.0.0.3', '10.0.0.1/32', '10.0.0.1/30'])
     t.match(await cli('release', name), { code: 1, err: /is a part of alloc-6/ }, name)
   t.match(await cli('list', '--ip', '10.0.0.3'), { out: /10\.0\.0\.1-10\.0\.0\.4/ })
   t.match(await cli('release', '10.0.0.01'), { code: 1, err: /10\.0\.0\.01.*\(400\)/ })

@@ -33,17 +33,22 @@ export function keptIn(
     .filter(one => isKept(one) && contains(within, single(one.first)))
 }
 
-/** A range frees the parts of a mentioned range, and those of unknown origin that have a neighbour. */
+/** A range frees the parts of a mentioned range, and those of unknown origin that have a neighbour, if they fill most of it. */
 export function meetRange(
   claims: ModelClaims,
   network: Network,
   covered: readonly Reservation[],
+  range: AddressRange,
 ): void {
   const all = keptIn(claims.space, network)
   const hasNeighbour = (one: Reservation): boolean =>
     all.some(other => other.holder === one.holder && (other.first - one.first) ** 2n === 1n)
-  const ends = (one: Reservation): boolean =>
+  const isOfRange = (one: Reservation): boolean =>
     one.mentionedAs === undefined ? hasNeighbour(one) : one.mentionedAs === 'range'
+  const share =
+    keptIn(claims.space, network, range).filter(isOfRange).length /
+    Number(range.last - range.first + 1n)
+  const ends = (one: Reservation): boolean => share > 0.5 && isOfRange(one)
   warn(
     claims,
     'import-reservations-stay',

@@ -31,7 +31,7 @@ export class ModelRanges {
       networkId === null ? networkAround(claims, command, first) : claims.findHome(networkId)
     const ends = endsIn(network, first, last)
     this.checkPlace(network, ends, null)
-    meetRange(claims, network, keptIn(claims.space, network, ends))
+    meetRange(claims, network, keptIn(claims.space, network, ends), ends)
     const { name = null, description = null, tags = [] } = details
     const facts = { id: claims.nextAllocationId(), ...ends, name, description, tags }
     return this.put(stored(claims, network), { ...facts, createdMs: claims.now.timeMs })
@@ -47,7 +47,7 @@ export class ModelRanges {
     const gained = keptIn(this.claims.space, network, ends).filter(
       one => !contains(old, single(one.first)),
     )
-    meetRange(this.claims, network, gained)
+    meetRange(this.claims, network, gained, ends)
     return this.claims.putRange(edited(this.claims.now, old, { ...old, ...ends, name }))
   }
 

@@ -1,5 +1,7 @@
 // The writes that a command version changes: they wait or keep the old rule while a node is older, and work once none is.
+
 import type { Test } from 'tap'
+import { forcedChanges } from './upgrade-endings.js'
 import { loginTokens } from './upgrade-login-tokens.js'
 import type { Site } from './upgrade-plan.js'
 
@@ -23,7 +25,10 @@ const HELD = {
  * Each entry prepares writes that the unreleased command version changes. It is given a cluster of the previous release,
  * after `fillFeatures`. Empty the list after a release.
  */
-export const NEW_WRITES: readonly ((site: Site) => Promise<NewWrite[]>)[] = [loginTokens]
+export const NEW_WRITES: readonly ((site: Site) => Promise<NewWrite[]>)[] = [
+  loginTokens,
+  async () => forcedChanges(WAITING),
+]
 
 export async function newWritesOf(site: Site): Promise<NewWrite[]> {
   const writes: NewWrite[] = []

@@ -173,7 +173,13 @@ export class ImportState implements PlanningState {
     const network = this.holdingNetwork(vrf, from)
     if (network === null) return { staying: [], ending: [] }
     const range = { first: from.value, last }
-    return splitKept(networkRange(network), range, within => reads.keptIn(network.id, within))
+    const version = reads.cluster()?.commandVersion ?? 1
+    return splitKept(
+      networkRange(network),
+      range,
+      within => reads.keptIn(network.id, within),
+      version,
+    )
   }
 
   natInsideOf(allocation: Allocation): NatInside | null {

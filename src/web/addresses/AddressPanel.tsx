@@ -234,7 +234,8 @@ function Actions({ allocation, mayMakeRange, mayForce, onEdit }: ActionsProps): 
         />
       )}
       {!isMany && <ReleaseButton allocation={allocation} />}
-      {!isMany && mayForce && mac && (
+      {/* Force would also end the shares of several holders, which the question does not name. */}
+      {!isMany && mayForce && mac && (allocation.holders?.length ?? 0) < 2 && (
         <AskFirst
           label={t('dhcpGone')}
           question={t('dhcpAskGone', { ip, mac })}

@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from 'react'
+import { Refusal } from '../api/refusal'
 import type { Allocation, Api } from '../api/types'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
@@ -35,6 +36,8 @@ export function EditForm({ networkId, row, onClose }: Props): ReactNode {
     return !('reserved_by' in row) || (name !== 'device_type' && name !== 'location')
   })
   const other = useOtherAddress(row.id)
+  // The new MAC address was refused, because a DHCP client may still use the address.
+  const [isPromised, setPromised] = useState(false)
   const tags = before.tags?.join(', ') ?? ''
   const save = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
     const changedEntries = textFields
@@ -48,8 +51,16 @@ export function EditForm({ networkId, row, onClose }: Props): ReactNode {
     }
     const both =
       other && 'allocated_at' in row && readField('both') ? ([row, other] as const) : null
-    if (Object.keys(changed).length > 0)
-      await (both ? updateBoth(both, changed) : updateDetails(networkId, row, changed))
+    const force = readField('gone') ? true : undefined
+    try {
+      if (Object.keys(changed).length > 0)
+        await (both
+          ? updateBoth(both, { ...changed, force })
+          : updateDetails(networkId, row, changed, force))
+    } catch (error) {
+      if (error instanceof Refusal && error.code === 'address-promised') setPromised(true)
+      throw error
+    }
     onClose()
   }
   return (
@@ -66,6 +77,7 @@ export function EditForm({ networkId, row, onClose }: Props): ReactNode {
       <Field name="tags" label={t('tags')} defaultValue={tags} />
       <CustomFields of="ip" values={before.custom_fields} />
       {other && <CheckboxField name="both" label={t('alsoChange', { ip: other.ip })} isOn />}
+      {isPromised && <CheckboxField name="gone" label={t('dhcpGone')} />}
     </Form>
   )
 }

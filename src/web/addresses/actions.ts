@@ -240,6 +240,7 @@ export async function updateDetails(
   networkId: string,
   row: Allocation | Api.Reservation,
   changed: Changes,
+  force?: true,
 ): Promise<void> {
   const path = 'reserved_by' in row ? '/api/v1/reservations/{id}' : '/api/v1/allocations/{id}'
   const patch = (body: Changes) => call({ method: 'PATCH', path, params: { id: row.id }, body })
@@ -250,7 +251,7 @@ export async function updateDetails(
       custom_fields: previousValues(changed.custom_fields, row.custom_fields),
     }),
   }
-  const updated = await patch(changed)
+  const updated = await patch({ ...changed, ...(force && { force }) })
   const ip = 'reserved_by' in row ? (row.cidr ?? row.ip) : rangeOf(row)
   const sentences = [
     t('addressUpdated', { ip }),

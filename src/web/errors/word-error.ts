@@ -47,6 +47,8 @@ export function wordError(failure: Failure, texts: ErrorTexts, locale: string): 
     ...(fields.value === '' && { value: undefined }),
     network: fields.network ?? (fields.place && `VRF ${fields.vrf}`),
     holder: holderText(fields.holder, texts, locale),
+    holders: Array.isArray(fields.holders) ? fields.holders.join(', ') : fields.holders,
+    until: timeText(fields.until, locale),
     contents: contentsText(fields, texts, locale),
     scopes: scopesText(fields),
     why: whyText(fields.why as Why | undefined, texts) ?? sentence.replace(/\.$/, ''),

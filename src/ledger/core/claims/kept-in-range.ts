@@ -1,10 +1,11 @@
 // Decides which import reservations survive when a range or DHCP pool covers them. A single address is probably a
-// device's, so it stays reserved. A mentioned range probably describes the very range that is being created.
+// device's, so it stays reserved. A mentioned range ends only if it describes the very range that is being created, that
+// is, if it has most of that range's addresses.
 
-import { MENTION_ORIGIN_VERSION } from '../../declarations/command-versions.js'
+import { ENDING_VERSION, MENTION_ORIGIN_VERSION } from '../../declarations/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import type { Family } from '../../space/address/family.js'
-import type { AddressRange } from '../../space/address/range.js'
+import { type AddressRange, rangeSize } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { CommandContext } from '../command-context.js'
 import { endKept, keptIn } from './import-reservations.js'
@@ -35,6 +36,7 @@ export function splitKept(
   network: AddressRange,
   range: AddressRange,
   read: (within: AddressRange) => readonly Reservation[],
+  version: number,
 ): KeptInRange {
   const nearby = read({
     first: range.first > network.first ? range.first - 1n : range.first,
@@ -46,7 +48,11 @@ export function splitKept(
       ? holders.get(first - 1n) !== holder && holders.get(first + 1n) !== holder
       : mentionedAs === 'address'
   const inside = nearby.filter(one => isIn(range, one))
-  return { staying: inside.filter(isSingle), ending: inside.filter(one => !isSingle(one)) }
+  const ending = inside.filter(one => !isSingle(one))
+  const isAnotherRange = version >= ENDING_VERSION && 2n * BigInt(ending.length) <= rangeSize(range)
+  return isAnotherRange
+    ? { staying: inside, ending: [] }
+    : { staying: inside.filter(isSingle), ending }
 }
 
 /** @param old the previous ends of a range that grows; the reservations between them are left alone */
@@ -61,7 +67,7 @@ export function makeRoomForRange(
   const { staying, ending }: KeptInRange =
     context.version < MENTION_ORIGIN_VERSION
       ? { staying: [], ending: read(ends) }
-      : splitKept(node.range, ends, read)
+      : splitKept(node.range, ends, read, context.version)
   warnOfKept(context, 'import-reservations-stay', staying.filter(isGained))
   endKeptWithWarning(context, ending.filter(isGained))
 }

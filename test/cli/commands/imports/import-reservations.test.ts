@@ -31,14 +31,14 @@ t.test(
   async t => {
     const { harness, cli, mention, active, reserved } = await start(t, '10.0.0.', 24)
     await mention([2, 3, 20], 'address')
-    await mention([4, 5, 22], 'range')
+    await mention([4, 5, 6, 7, 8, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19], 'range')
     const { err } = await cli('range add 10.0.0.2-9 --name static')
-    t.match(err, /skips .*: 10.0.0.2-10.0.0.3\..*\n.*no longer reserved: 10.0.0.4-10.0.0.5\./)
+    t.match(err, /skips .*: 10.0.0.2-10.0.0.3\..*\n.*no longer reserved: 10.0.0.4-10.0.0.8\./)
     t.match((await cli('allocate --range static')).out, /^10.0.0.4 /)
-    const { json } = await harness.call('PATCH', '/api/v1/ranges/range-1', { last: '10.0.0.30' })
+    const { json } = await harness.call('PATCH', '/api/v1/ranges/range-1', { last: '10.0.0.20' })
     t.has(
       json.warnings,
-      ['10.0.0.20', '10.0.0.22'].map(addresses => ({ details: { addresses } })),
+      ['10.0.0.20', '10.0.0.10-10.0.0.19'].map(addresses => ({ details: { addresses } })),
     )
     t.same(reserved(), [2, 3, 20])
     await harness.call('POST', `/api/v1/changes/${json.revision}/undo`)
@@ -48,10 +48,17 @@ t.test(
 
 t.test('without a recorded origin, only isolated addresses survive a DHCP pool', async t => {
   const { cli, mention, reserved } = await start(t, '10.0.0.', 24)
-  await mention([9, 10, 12, 14, 15])
-  const { err } = await cli('dhcp set 10.0.0.0/24 --range 10.0.0.10-20')
-  t.match(err, 'no longer reserved: 10.0.0.10, 10.0.0.14-10.0.0.15.')
+  await mention([9, 10, 12, 14, 15, 16])
+  const { err } = await cli('dhcp set 10.0.0.0/24 --range 10.0.0.10-16')
+  t.match(err, 'no longer reserved: 10.0.0.10, 10.0.0.14-10.0.0.16.')
   t.same(reserved(), [9, 12])
+})
+
+t.test('a mentioned range survives a new range of which it is only a small part', async t => {
+  const { cli, mention, reserved } = await start(t, '10.0.0.', 24)
+  await mention([10, 11, 12], 'range')
+  t.match((await cli('range add 10.0.0.10-15')).err, /skips .*: 10.0.0.10-10.0.0.12\./)
+  t.same(reserved(), [10, 11, 12])
 })
 
 t.test('the refusal of a full network or range gives a command that makes room', async t => {

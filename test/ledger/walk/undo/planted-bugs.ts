@@ -1,4 +1,4 @@
-// Bugs that the walk must find: each is a way to bring an object back that skips the ledger's shared checks.
+// Bugs that the walk must find: each is a way to bring an object back, or to end one, that skips the ledger's shared checks.
 import type { Mutation } from '../../../sim/mutations/mutations.js'
 
 /** `foundAt` is the seed at which the search starts. */
@@ -23,5 +23,20 @@ export const plantedBugs: readonly PlantedBug[] = [
     finding: /network\.created gave the caller/,
     module: 'src/ledger/features/restoring/bring-back',
     edits: [{ find: 'touches: networkTouches,', replace: '' }],
+  },
+  {
+    name: 'end-an-allocation-without-the-shared-check',
+    foundAt: 3,
+    finding: /ended what it does not name: allocation/,
+    module: 'src/ledger/core/claims/allocation-changes',
+    edits: [
+      {
+        // An edit releases its allocation, and writes the ending itself instead of calling `endClaim`.
+        find: "const decision = saveIfChanged(context, 'allocation.updated', old, after)",
+        replace: `const ended = { ...after, status: 'released', releasedMs: context.timeMs };
+          context.space.endClaim(networkOf(context, old), ended, false);
+          const decision = saveIfChanged(context, 'allocation.released', old, ended)`,
+      },
+    ],
   },
 ]
