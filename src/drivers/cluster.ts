@@ -132,3 +132,11 @@ export function contains(cidr: string, ip: string): boolean {
 export function withPrefixLength(ip: string, cidr: string): string {
   return ip + cidr.slice(cidr.indexOf('/'))
 }
+
+/** A holder keeps its address after a split or a move, but an interface in this network could not use it. */
+export function requireInNetwork(holder: string, ip: string, cidr: string): void {
+  if (contains(cidr, ip)) return
+  throw new Error(
+    `${holder} has ${ip}, which is no longer in ${cidr}: use its new network, or run ipam release --holder ${holder}`,
+  )
+}

@@ -11,6 +11,7 @@ import {
   type HolderPageRequest,
   holderPage,
 } from './core/claims/holder-index.js'
+import { noteReplay } from './core/claims/holder-requests.js'
 import { CommandContext, type LedgerState } from './core/command-context.js'
 import type { Request } from './core/commands.js'
 import { momentOf } from './core/dhcp/passed-over.js'
@@ -375,6 +376,7 @@ export class Ledger {
     )
     actAs(context, request.principal)
     const replayed = request.idempotency && replayFor(context, request.idempotency)
+    if (replayed?.ok) noteReplay(context, request.command, replayed.result)
     if (replayed !== null) return replayed
     const decision =
       refuseUngranted(context, request.command) ??

@@ -115,15 +115,13 @@ export function warnOnce({ warnings }: ModelClaims, warning: Warning): void {
   if (!warnings.some(one => isDeepStrictEqual(one, warning))) warnings.push(warning)
 }
 
-/** The offered network that is nearest around an allocation of the holder. */
+/** The offered network that the holder named before, or else the nearest in which it finds an allocation. */
 function homeOf(
   space: ModelSpace,
   { ids, filter }: NetworkChoice,
   holder: string,
 ): Network | undefined {
-  const homes = space.allocations
-    .filter(one => isLive(one) && one.holders?.includes(holder))
-    .flatMap(({ networkId }) => space.network(networkId) ?? [])
+  const held = space.allocations.filter(one => isLive(one) && one.holders?.includes(holder))
   const depthOf = (network: Network) =>
     space.networks.filter(outer => isInside(network, outer)).length
   return offeredWithHeirs(
@@ -132,9 +130,13 @@ function homeOf(
     DEFAULT_VRF_ID,
   )
     .flatMap(network =>
-      homes
-        .filter(home => home === network || isInside(home, network))
-        .map(home => ({ network, distance: depthOf(home) - depthOf(network) })),
+      held.flatMap(one => {
+        const { networkIds, isTraced } = space.requests.of(one, holder)
+        if (networkIds.includes(network.id)) return { network, distance: -1 }
+        const home = space.network(one.networkId)
+        const isFound = home === network || (home && !isTraced && isInside(home, network))
+        return home && isFound ? { network, distance: depthOf(home) - depthOf(network) } : []
+      }),
     )
     .sort((a, b) => a.distance - b.distance)[0]?.network
 }

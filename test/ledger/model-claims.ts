@@ -78,12 +78,12 @@ export class ModelClaims {
     const ids = { ...this.ids }
     const [networks, allocations] = [[...space.networks], [...space.allocations]]
     const [reservations, ranges, hidden] = [[...space.reservations], space.ranges, space.hidden]
-    const { grants, lastGrantId } = space
+    const { grants, lastGrantId, requests } = space
     return () => {
       this.ids = ids
       space.networks = networks
       space.allocations = allocations
-      Object.assign(space, { reservations, ranges, hidden, grants, lastGrantId })
+      Object.assign(space, { reservations, ranges, hidden, grants, lastGrantId, requests })
     }
   }
 
@@ -363,6 +363,8 @@ export class ModelClaims {
     const found = this.findLive(command)
     const expiresMs = command.ttlMs === null ? null : this.now.timeMs + command.ttlMs
     this.warnings.push(...renewalWarnings(found, expiresMs))
+    for (const name of expiresMs === null ? (found.holders ?? []) : [])
+      this.space.requests = this.space.requests.with(found, name, { leaseMs: null })
     return this.put(edited(this.now, found, { ...found, expiresMs }))
   }
 

@@ -51,11 +51,14 @@ export function moved(claims: ModelClaims, command: Command<'allocation.move'>):
   if (what !== null) claims.warnings.push({ code: 'setting-stays-behind', ip: textOf(old), what })
   const tags = tagsAfterMove(claims, old, made)
   const details = old.details ?? noDetails(null)
+  const requests = space.requests.leaving(old)
   claims.put({ ...old, details: { ...details, movedTo: pointerTo(made) } })
   claims.release(release(old.id), true)
   claims.warnings.push(...ofArrival)
   const { promises: _, promisesAtMs: __, ...kept } = details
   const { promises, promisesAtMs = 0 } = made.details ?? {}
+  for (const name of old.holders ?? [])
+    space.requests = space.requests.with(made, name, requests.of(old, name))
   const { id, vrfId, first, last, allocatedMs, revision } = made
   return claims.put({
     ...old,

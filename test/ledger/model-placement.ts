@@ -18,7 +18,7 @@ import { carriedOver, detailsAfter, noDetails } from './model-details.js'
 import { aboutRange, coveredBy, isHolder, takenAt } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { giveWayWithWarning, isKept, isNobodys, keptIn } from './model-kept.js'
-import { askedAgain } from './model-names.js'
+import { askedAgain, askedInFormerNetwork, noteFirst } from './model-names.js'
 import { promisedTo, promising, yielding } from './model-promises.js'
 import { refuse } from './model-refused.js'
 import { contains, isFree, single } from './model-space.js'
@@ -28,6 +28,8 @@ type Wanted = CreateAllocationCommand['place']
 
 export function allocated(claims: ModelClaims, command: CreateAllocationCommand): Result {
   const { space, now } = claims
+  const former = askedInFormerNetwork(claims, command)
+  if (former !== null) return former
   const network = networkFor(claims, command)
   const again = askedAgain(claims, network, command)
   if (again !== null) return again
@@ -49,6 +51,7 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   const held = command.holder === undefined ? {} : { holders: [command.holder] }
   const made = claims.claim(stored(claims, network), place, { ...facts, ...held })
   claims.checkMacNotShared(made, goBack)
+  if (command.holder !== undefined) noteFirst(space, made, command.holder)
   const allocation = kept.length === 0 ? made : claims.put(promising(now, made, kept))
   if (converted !== undefined) {
     const end = { status: 'converted', allocationId: allocation.id } as const

@@ -126,8 +126,9 @@ const places: fc.Arbitrary<Place> = fc.oneof(
 )
 const names = fc.constantFrom('a', 'b', 'c')
 const holding = fc.oneof(
-  { weight: 4, arbitrary: fc.constant({}) },
+  { weight: 8, arbitrary: fc.constant({}) },
   { weight: 1, arbitrary: names.map(holder => ({ holder })) },
+  { weight: 1, arbitrary: names.map(holder => ({ holder, permanent: true as const })) },
 )
 const allocations = fc
   .tuple(networkIds, places, ttls, holding)

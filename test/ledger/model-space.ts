@@ -18,6 +18,7 @@ import {
   type Reservation,
   usableRange,
 } from '../../src/ledger/index.js'
+import { HolderMemory } from './model-holder-memory.js'
 import { unusedAmong } from './model-unused.js'
 
 /** The state of one address of a network, outside the network's children. */
@@ -69,6 +70,7 @@ function outerFirst(a: Cidr, b: Cidr): number {
 }
 
 export class ModelSpace {
+  requests = new HolderMemory()
   /** By node id, the addresses of its DHCP interfaces. */
   readonly wires = new Map<number, readonly string[]>()
   /** That of the command being applied, or 0 between commands. */
@@ -135,6 +137,7 @@ export class ModelSpace {
   }
 
   replace(allocation: Allocation): void {
+    this.requests = this.requests.after(this.allocation(allocation.id) ?? allocation, allocation)
     this.allocations = this.allocations.map(old => (old.id === allocation.id ? allocation : old))
   }
 

@@ -107,6 +107,7 @@ t.test('holders are looked up by their whole name and place, however many share 
       'PRIMARY KEY (name=? AND kind=? AND place_id>? AND place_id<?)',
       'PRIMARY KEY ((name,kind,place_id,id)>(?,?,?,?))',
       'holders_by_place (place_id=? AND (name,kind,id)>(?,?,?))',
+      'holders_displaced (name=? AND kind=?)',
     ],
   )
   db.close()

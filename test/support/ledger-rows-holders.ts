@@ -28,11 +28,20 @@ export function testHolderRows(withRows: WithRows): void {
         )
     }
     rows.atomically(() => {
-      for (const row of sorted) t.equal(holders.delete(row), row.revision)
+      for (const row of sorted) t.strictSame(holders.delete(row), row)
       for (const row of sorted) t.equal(holders.delete(row), null)
       return false
     })
     t.equal(holders.named('a', 'allocation', null).length, 2)
+  })
+
+  withRows('holders that were requested elsewhere are found by name', (t, { rows }) => {
+    const terms = { isTraced: true, requestedLength: 24, leaseMs: 5 }
+    const requested = sorted.map(row => ({ ...row, requestedIn: [2], ...terms }))
+    for (const row of sorted) rows.holders.insert(row)
+    t.strictSame(rows.holders.displaced('a', 'allocation'), [])
+    for (const row of requested) rows.holders.update(row)
+    t.strictSame(rows.holders.displaced('a', 'allocation'), requested.slice(0, 1))
   })
 
   withRows('rows keep the names of their holders', (t, { rows }) => {

@@ -21,6 +21,7 @@ import { grantEnds } from './golden-chapters/grant-ends.js'
 import { growth } from './golden-chapters/growth.js'
 import { guardedHosts } from './golden-chapters/guarded-hosts.js'
 import { hiddenParents } from './golden-chapters/hidden-parents.js'
+import { holderRequests } from './golden-chapters/holder-requests.js'
 import { holders } from './golden-chapters/holders.js'
 import { hostServers } from './golden-chapters/host-servers.js'
 import { hostSettings } from './golden-chapters/host-settings.js'
@@ -143,6 +144,7 @@ function record(): readonly ApplyEntry[] {
   poolContents(script)
   endings(script)
   expiryPauses(script)
+  holderRequests(script)
   return script.entries
 }
 

@@ -15,10 +15,20 @@ export class MemoryHolderRows implements HolderRows {
     this.rows().set(key, row)
   }
 
-  delete(key: HolderKey): number | null {
+  update(row: HolderRow): void {
+    this.rows().set(holderCursor(row), row)
+  }
+
+  delete(key: HolderKey): HolderRow | null {
     const row = this.rows().get(holderCursor(key))
     this.rows().delete(holderCursor(key))
-    return row?.revision ?? null
+    return row ?? null
+  }
+
+  displaced(name: string, kind: HolderRow['kind']): HolderRow[] {
+    return this.named(name, kind, null).filter(row =>
+      row.requestedIn?.some(id => id !== row.placeId),
+    )
   }
 
   named(name: string, kind: HolderRow['kind'], placeId: number | null): HolderRow[] {

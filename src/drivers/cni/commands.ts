@@ -1,7 +1,14 @@
 // What each CNI command asks of the cluster.
 import { BlockList, isIPv6 } from 'node:net'
 import type { Api } from '../../client/index.js'
-import { type Calls, contains, findNetwork, findRange, withPrefixLength } from '../cluster.js'
+import {
+  type Calls,
+  contains,
+  findNetwork,
+  findRange,
+  requireInNetwork,
+  withPrefixLength,
+} from '../cluster.js'
 import { CniError } from './cni-error.js'
 import {
   type Attachment,
@@ -44,6 +51,7 @@ export async function add(calls: Calls, configuration: Configuration): Promise<o
   if (isContested) await beginUse(calls, ipam, results as readonly Api.Allocation[])
   const ips = places.map(({ network }, position) => {
     const { ip } = results[position] as Api.Allocation
+    requireInNetwork(holder, ip, network.cidr)
     return {
       ...(cniVersion.startsWith('0.') && { version: isIPv6(ip) ? '6' : '4' }),
       address: withPrefixLength(ip, network.cidr),

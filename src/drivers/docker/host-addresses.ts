@@ -1,7 +1,14 @@
 // The addresses of one Docker host, held as `docker/HOST/MAC` or `docker/HOST/ip-…`: taken, let go, named and cleaned up.
 import { isIPv6, SocketAddress } from 'node:net'
 import { type Api, RefusedError } from '../../client/index.js'
-import { type Calls, type Cluster, findNetwork, findRange, withPrefixLength } from '../cluster.js'
+import {
+  type Calls,
+  type Cluster,
+  findNetwork,
+  findRange,
+  requireInNetwork,
+  withPrefixLength,
+} from '../cluster.js'
 import { type Endpoint, readEndpoints } from './engine.js'
 import type { Pool } from './pools.js'
 
@@ -15,7 +22,7 @@ export class HostAddresses {
   readonly #cluster: Cluster
   readonly #engineSocket: string
   readonly #prefix: string
-  /** Asked for since the clean-up began. A repeated request writes nothing, so no revision protects it. */
+  /** Asked for since the clean-up began. Below command version 21, no revision protects a repeated request. */
   readonly #asked = new Set<string>()
   /** What a clean-up may still free: it has been sent, and not answered. */
   readonly #doomed = new Set<string>()
@@ -48,6 +55,7 @@ export class HostAddresses {
       ...(mac !== '' && { mac_address: mac }),
     }
     const allocation = await calls.call({ method: 'POST', path: '/api/v1/allocations', body })
+    requireInNetwork(name, allocation.ip, pool.cidr)
     return withPrefixLength(allocation.ip, pool.cidr)
   }
 

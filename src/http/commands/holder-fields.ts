@@ -1,8 +1,15 @@
 // The request and response fields for holders, shared by addresses, blocks, networks and numbers. A holder is a name
 // that the client chooses. Repeating a request with the same holder returns the same resource instead of a new one.
 import { Type } from '@sinclair/typebox'
-import { HOLDER_BYTES_MAX, holdersOf, type Result } from '../../ledger/index.js'
+import {
+  type Command,
+  HOLDER_BYTES_MAX,
+  HOLDER_REQUEST_VERSION,
+  holdersOf,
+  type Result,
+} from '../../ledger/index.js'
 import { singleLineOptions } from '../answer/schema-parts.js'
+import type { Call } from '../call.js'
 
 export const holderName = Type.String({
   ...singleLineOptions(1, HOLDER_BYTES_MAX),
@@ -42,6 +49,32 @@ export const REPEATED = 'What the holder already has.'
 /** Omitted when not given, so that older nodes understand the command. */
 export function holderOf({ holder }: { readonly holder?: string }): { holder?: string } {
   return holder === undefined ? {} : { holder }
+}
+
+/** An explicit `ttl_hours: null` makes permanent what the holder already has, whereas an omitted one changes nothing. */
+export function permanenceOf(body: {
+  readonly holder?: string
+  readonly ttl_hours?: number | null
+}): { permanent?: true } {
+  return body.holder !== undefined && body.ttl_hours === null ? { permanent: true } : {}
+}
+
+/** Until an upgrade is final, `permanent` cannot enter the log, and the request is served as it was before. */
+export function withKnownPermanence(call: Call, command: Command): Command {
+  const version = call.app.service.nodeView.reads.cluster()?.commandVersion ?? 1
+  if (version >= HOLDER_REQUEST_VERSION) return command
+  const without = ({
+    permanent: _,
+    ...step
+  }: {
+    readonly type: string
+    readonly permanent?: boolean
+  }) => step
+  const known =
+    command.type === 'transaction'
+      ? { ...command, steps: command.steps.map(without) }
+      : without(command)
+  return known as Command
 }
 
 export function isRepeated({ repeated }: Result): boolean {

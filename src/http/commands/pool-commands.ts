@@ -4,7 +4,7 @@ import { type Command, type Family, type PlacementStrategy, parseCidr } from '..
 import { isFailure } from '../../lib/index.js'
 import { ApiError, invalidValueError, quoted } from '../answer/api-error.js'
 import { ttlMs } from '../answer/timestamps.js'
-import { holderOf } from './holder-fields.js'
+import { holderOf, permanenceOf } from './holder-fields.js'
 
 type NewPool = {
   readonly name: string
@@ -67,5 +67,6 @@ export function allocateBlockCommand<Pool>(pool: Pool, body: NewBlock) {
     owner: body.allocated_to || null,
     ttlMs: ttlMs(body.ttl_hours ?? null),
     ...holderOf(body),
+    ...permanenceOf(body),
   } satisfies Omit<Command<'block.allocate'>, 'pool'> & { pool: Pool }
 }

@@ -6,6 +6,7 @@ import { ApiError } from '../answer/api-error.js'
 import { replayHeaders } from '../answer/send.js'
 import type { Call } from '../call.js'
 import { idempotencyOf, ifMatchTags, revisionsOf } from '../request/request-headers.js'
+import { withKnownPermanence } from './holder-fields.js'
 
 /** The outcome of a command that was applied successfully. */
 export type CommandResult = {
@@ -63,7 +64,9 @@ function submitOnce(
   scopeSuffix: string,
 ): Promise<Outcome> {
   const scope = `${call.access.idempotencyScope}${scopeSuffix}`
-  return call.access.submit(command, idempotencyOf(call, scope, body))
+  const mayBePermanent = 'permanent' in command || command.type === 'transaction'
+  const known = mayBePermanent ? withKnownPermanence(call, command) : command
+  return call.access.submit(known, idempotencyOf(call, scope, body))
 }
 
 /**

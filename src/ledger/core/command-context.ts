@@ -226,7 +226,7 @@ export class CommandContext {
     else outdateGroups(this.state.space, change)
     if (before !== null || this.freed !== null) noteFreedAddresses(this, change)
     this.state.tagUses.changed(entity, before, after)
-    indexHolders(this.rows.holders, change)
+    indexHolders(this.rows.holders, change, this.version)
     for (const name of INDEXED_HOST_FIELDS)
       if (before?.[name] || after?.[name]) {
         indexHost(this, change)

@@ -255,7 +255,7 @@ export const ENDING_VERSION = 21
 /** From this version, automatic choice never picks an address that something refers to, or a network that only groups others. */
 export const UNUSED_CHOICE_VERSION = 21
 
-/** From this version, a holder remembers what it requested, and each holder of a shared address has its own expiry. */
+/** From this version, a holder remembers what it requested, and a shared address expires again without its permanent holders. */
 export const HOLDER_REQUEST_VERSION = 21
 
 /** From this version, expiry waits after any period without a quorum, and automatic choice waits after a restore. */

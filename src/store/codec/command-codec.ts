@@ -36,14 +36,21 @@ const ADD_IN_PLACE = 171
 /** `allocation.create`, `allocation.release` and `allocation.update` with `force`. */
 const [CREATE_FORCED, RELEASE_FORCED, UPDATE_FORCED] = [270, 271, 269]
 
+/** `allocation.create` with `permanent`, and with both `permanent` and `force`. */
+const [CREATE_PERMANENT, CREATE_PERMANENT_FORCED] = [298, 299]
+
 const types = new Map<number, Command['type']>(
   Object.entries(commandTable).map(([type, { code }]) => [code, type as Command['type']]),
 )
   .set(CREATE_FORCED, 'allocation.create')
+  .set(CREATE_PERMANENT, 'allocation.create')
+  .set(CREATE_PERMANENT_FORCED, 'allocation.create')
   .set(RELEASE_FORCED, 'allocation.release')
   .set(UPDATE_FORCED, 'allocation.update')
 
-function withForce<C extends Command>(code: number, command: C): C {
+function withFlags<C extends Command>(code: number, command: C): C {
+  if (code === CREATE_PERMANENT) return { ...command, permanent: true }
+  if (code === CREATE_PERMANENT_FORCED) return { ...command, permanent: true, force: true }
   const isForced = code === CREATE_FORCED || code === RELEASE_FORCED || code === UPDATE_FORCED
   return isForced ? { ...command, force: true } : command
 }
@@ -108,7 +115,8 @@ export function encodeCommand(command: Command): unknown[] {
     case 'allocation.create': {
       const { networkId, place, hostname, description, tags, ttlMs, facts, holder } = command
       const fields = [networkId, ...encodePlace(place), hostname, description, tags, ttlMs]
-      const first = command.force ? CREATE_FORCED : code
+      let first = command.force ? CREATE_FORCED : code
+      if (command.permanent) first = command.force ? CREATE_PERMANENT_FORCED : CREATE_PERMANENT
       if (command.among !== undefined)
         return [
           first,
@@ -150,7 +158,7 @@ export function decodeCommand(values: unknown): Command {
   const code = fields.count()
   const type = types.get(code)
   let command: Command
-  if (type !== undefined) command = withForce(code, readCommand(type, fields))
+  if (type !== undefined) command = withFlags(code, readCommand(type, fields))
   else if (code === PRUNE_WITHOUT_LIMITS) command = readPruneWithoutLimits(fields)
   else if (code === REMOVE_FORCED)
     command = { type: 'member.remove', nodeId: fields.count(), forced: true }
@@ -334,7 +342,7 @@ function readSteps(fields: FieldReader): BulkCommand['steps'] {
     else if (type === 'allocation.release') command = readReleaseAllocation(step)
     else throw new Error(`A bulk command is damaged: code ${code} is not a step.`)
     step.end()
-    return withForce(code, command)
+    return withFlags(code, command)
   })
 }
 

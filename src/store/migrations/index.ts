@@ -18,6 +18,7 @@ import { siteChanges0018 } from './0018-site-changes.js'
 import { sources0018 } from './0018-sources.js'
 import { webhooks0018 } from './0018-webhooks.js'
 import { formerGateways0019Reverse } from './0019-former-gateways.js'
+import { holderRequests0019, holderRequests0019Reverse } from './0019-holder-requests.js'
 import { loginTokens0019, loginTokens0019Reverse } from './0019-login-tokens.js'
 import type { Reverse } from './reverse.js'
 import { tables0001 } from './up-to-14/0001-tables.js'
@@ -63,7 +64,7 @@ const steps: readonly string[] = [
   `${troubles0016}${recordData0016}${keys0016}${leases0016}${otherMacs0016}${hostServers0016}`,
   zoneKeys0017,
   `${siteChanges0018}${webhooks0018}${sources0018}`,
-  loginTokens0019,
+  `${loginTokens0019}${holderRequests0019}`,
 ]
 
 export const SCHEMA_VERSION = steps.length
@@ -73,7 +74,7 @@ export const SCHEMA_VERSION = steps.length
  * Every new schema needs an entry.
  */
 const reverses: Readonly<Record<number, readonly Reverse[]>> = {
-  19: [formerGateways0019Reverse, loginTokens0019Reverse],
+  19: [holderRequests0019Reverse, formerGateways0019Reverse, loginTokens0019Reverse],
 }
 
 /**

@@ -10,19 +10,23 @@ type KeyRaw = [name: string, kind: number, placeId: number, id: number]
 
 export class SqliteHolderRows implements HolderRows {
   readonly #insert: Statement
-  readonly #delete: Statement<KeyRaw, number>
+  readonly #update: Statement
+  readonly #delete: Statement<KeyRaw, unknown[]>
+  readonly #displaced: PreparedSelect<[string, number], HolderRow>
   readonly #named: PreparedSelect<[string, number, number, number], HolderRow>
   readonly #page: PreparedSelect<[...KeyRaw, number], HolderRow>
   readonly #pageOfPlace: PreparedSelect<[number, string, number, number, number], HolderRow>
 
   constructor(db: Database) {
     const reader = new RecordReader(db, linkTables.holders)
-    this.#insert = db.prepare('INSERT INTO holders VALUES (?, ?, ?, ?, ?)')
+    this.#insert = db.prepare('INSERT INTO holders VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)')
+    this.#update = db.prepare('REPLACE INTO holders VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)')
     this.#delete = db
-      .prepare<KeyRaw, number>(
-        'DELETE FROM holders WHERE name = ? AND kind = ? AND place_id = ? AND id = ? RETURNING revision',
+      .prepare<KeyRaw>(
+        `DELETE FROM holders WHERE name = ? AND kind = ? AND place_id = ? AND id = ?
+         RETURNING ${linkTables.holders.columns}`,
       )
-      .pluck() as Statement<KeyRaw, number>
+      .raw() as Statement<KeyRaw, unknown[]>
     this.#named = reader.select(
       'WHERE name = ? AND kind = ? AND place_id BETWEEN ? AND ? ORDER BY place_id, id',
     )
@@ -33,14 +37,27 @@ export class SqliteHolderRows implements HolderRows {
       `INDEXED BY holders_by_place
        WHERE place_id = ? AND (name, kind, id) > (?, ?, ?) ORDER BY name, kind, id LIMIT ?`,
     )
+    this.#displaced = reader.select(
+      `INDEXED BY holders_displaced
+       WHERE name = ? AND kind = ? AND requested_in <> '[' || place_id || ']' ORDER BY place_id, id`,
+    )
   }
 
   insert(row: HolderRow): void {
-    this.#insert.run(...keyToRaw(row), row.revision)
+    this.#insert.run(linkTables.holders.toRow(row))
   }
 
-  delete(key: HolderKey): number | null {
-    return this.#delete.get(...keyToRaw(key)) ?? null
+  update(row: HolderRow): void {
+    this.#update.run(linkTables.holders.toRow(row))
+  }
+
+  delete(key: HolderKey): HolderRow | null {
+    const raw = this.#delete.get(...keyToRaw(key))
+    return raw === undefined ? null : linkTables.holders.fromRow(raw)
+  }
+
+  displaced(name: string, kind: HolderRow['kind']): HolderRow[] {
+    return this.#displaced.all(name, holderKinds.codeOf(kind))
   }
 
   named(name: string, kind: HolderRow['kind'], placeId: number | null): HolderRow[] {

@@ -98,9 +98,24 @@ t.test('a release that names a holder ends only its share', async t => {
   t.equal((await admin('DELETE /dry-run/api/v1/allocations/alloc-1?holder=a')).status, 200)
   for (const status of [204, 404])
     t.equal((await admin('DELETE allocations/alloc-1?holder=a')).status, status)
+  await make('allocations', { network_id: 'net-3', ip: '10.1.2.9', holder: 'c' })
+  await make('transactions', { steps: [{ release: { id: 'alloc-1', holder: 'c' } }] })
   t.strictSame(await names(admin), ['b'])
   t.equal((await admin('DELETE allocations/alloc-1?holder=b')).status, 204)
   t.equal((await admin('GET allocations/alloc-1')).json.status, 'released')
+})
+
+t.test('a repeat with a null TTL removes the expiry', async t => {
+  const { admin, make } = await startScoped(t)
+  await make('ip-pools', { name: 'links', pool_type: 'ipv4', cidr: '10.9.0.0/24' })
+  for (const [path, body] of [
+    ['allocations', { network_id: 'net-3', holder: 'a' }],
+    ['ip-pools/links/allocate', { prefix_length: 30, holder: 'a' }],
+  ] as const) {
+    await make(path, { ...body, ttl_hours: 1 })
+    t.type((await admin(`POST ${path}`, body)).json.expires_at, 'string', path)
+    t.equal((await admin(`POST ${path}`, { ...body, ttl_hours: null })).json.expires_at, null, path)
+  }
 })
 
 t.test('pages show each holder that stays once, and only those of the scope', async t => {

@@ -23,6 +23,10 @@ const cases: Record<string, readonly [before: readonly Command[], change: Comman
   joining: [[take('h/a')], take('h/b')],
   'letting go': [both, letGo],
   'ending a share': [both, { type: 'allocation.release', id: 1, ifRevision: null, holder: 'h/a' }],
+  'letting go as the only permanent holder': [
+    [take('h/b'), { ...take('h/a'), ttlMs: null } as Command],
+    letGo,
+  ],
   'letting go as the last': [[take('h/a')], letGo],
   'a clean-up': [
     [...both, numberPool('n'), { ...number('n'), holder: 'h/c' }],

@@ -29,7 +29,7 @@ import {
 import { among } from './choices.js'
 import { force, forDhcp } from './dhcp-generators.js'
 import { type Draw, FIRST_PAGE, type Generators } from './draw.js'
-import { heldPlace, holder, shared } from './holder-generators.js'
+import { heldPlace, heldShare, holder, shared } from './holder-generators.js'
 import { canCarry, carry } from './reshape-stories.js'
 import { hostname } from './zone-generators.js'
 
@@ -147,6 +147,7 @@ export const addressGenerators = {
   'allocation.release': draw => ({
     ...draw.target(draw.liveAllocations()),
     ...draw.some({ reason: 'done', hold: false }, 0.15),
+    ...heldShare(draw),
     ...force(draw, 0.1),
   }),
   'allocation.restore': draw => {

@@ -2,6 +2,7 @@
 import { deepStrictEqual, ok } from 'node:assert'
 import { isDeepStrictEqual } from 'node:util'
 import {
+  HOLDER_REQUEST_VERSION,
   type HolderEntry,
   holdersOf,
   isShared,
@@ -12,6 +13,7 @@ import {
 } from '../../../src/ledger/index.js'
 import type { Reads } from '../../../src/store/index.js'
 import type { Step } from './episode.js'
+import { RequestJudge, requestedBy } from './holder-requests.js'
 import { ALL } from './plan-checks.js'
 
 type Held = Pick<HolderEntry, 'name' | 'kind' | 'id'> & { readonly place: string | null }
@@ -25,10 +27,14 @@ export function allHolders(reads: Reads): readonly HolderEntry[] {
 
 export class HolderJudge {
   #last: { readonly step: Step; readonly outcome: Outcome } | null = null
-  /** The revision after which each holder was first seen, and has been ever since. */
+  /** The revision at which each holder was last requested, or else first seen. */
   #takenAt = new Map<string, number>()
 
-  constructor(private readonly reads: Reads) {}
+  readonly #requests: RequestJudge
+
+  constructor(private readonly reads: Reads) {
+    this.#requests = new RequestJudge(reads)
+  }
 
   /** Call after each step. @throws what is wrong */
   check(step: Step, outcome: Outcome): void {
@@ -47,11 +53,15 @@ export class HolderJudge {
       held.map(one => `${keyOf(one)} ${one.kind === 'network' ? '' : one.place}`).sort(),
       'the index of holders differs from the rows',
     )
+    this.#requests.check(step, outcome, index)
+    if (step.version >= HOLDER_REQUEST_VERSION)
+      for (const one of requestedBy(step.command, outcome.result))
+        this.#takenAt.set(keyOf(one), step.revision)
     for (const entry of index) {
       const since = this.#takenAt.get(keyOf(entry)) ?? step.revision
       // A transaction may let go and take again.
       const isNew = step.command.type === 'transaction' && entry.revision === step.revision
-      ok(entry.revision === since || isNew, 'a holder has another revision than it was taken at')
+      ok(entry.revision === since || isNew, 'a holder has another revision than its last request')
     }
     this.#checkCleanUp(step, new Set(index.map(keyOf)))
     this.#takenAt = new Map(index.map(entry => [keyOf(entry), entry.revision]))
@@ -60,6 +70,7 @@ export class HolderJudge {
   #checkRepeat(step: Step, outcome: Outcome): void {
     const last = this.#last
     if (!last?.outcome.ok || !('holder' in step.command) || step.idempotency !== null) return
+    if (step.command.type === 'allocation.release') return
     const asked = ({ revision, lastIds, ...rest }: Step) => rest
     if (!isDeepStrictEqual(asked(last.step), asked(step))) return
     deepStrictEqual(

@@ -1,5 +1,11 @@
 // Generators of holders' names and of the commands that let go. The names are few, so that they repeat and clash.
-import { formatAddress, HOLDER_VERSION, holdersOf, isShared } from '../../../src/ledger/index.js'
+import {
+  formatAddress,
+  HOLDER_REQUEST_VERSION,
+  HOLDER_VERSION,
+  holdersOf,
+  isShared,
+} from '../../../src/ledger/index.js'
 import type { Draw, Generators } from './draw.js'
 import { allHolders } from './holder-checks.js'
 
@@ -37,8 +43,8 @@ function name(draw: Draw): string {
   return draw.rarely(draw.oneOf('', 'dhcp/1'), draw.oneOf(...NAMES))
 }
 
-function isDrawn(draw: Draw, rate: number): boolean {
-  return (draw.reads.cluster()?.commandVersion ?? 1) >= HOLDER_VERSION && draw.chance(rate)
+function isDrawn(draw: Draw, rate: number, version = HOLDER_VERSION): boolean {
+  return (draw.reads.cluster()?.commandVersion ?? 1) >= version && draw.chance(rate)
 }
 
 export function holder(draw: Draw, rate = 0.4): { holder?: string } {
@@ -56,7 +62,24 @@ export function heldPlace(draw: Draw) {
   const claim = draw.pick(live.filter(one => isShared(one) || holdersOf(one).length > 0))
   if (claim === undefined) return {}
   const place = { ip: formatAddress(claim.family, claim.first) }
+  if (isDrawn(draw, 0.5, HOLDER_REQUEST_VERSION)) return repeatOf(draw)
   return { networkId: claim.networkId, place, holder: name(draw) }
+}
+
+/** A request of a holder that has an address, in a network that it named before or in any other. */
+function repeatOf(draw: Draw) {
+  const held = draw.pick(allHolders(draw.reads).filter(({ kind }) => kind === 'allocation'))
+  if (held === undefined) return {}
+  const networkId = draw.oneOf(held.requestedIn?.[0] ?? held.placeId, draw.network().id)
+  const permanence = draw.chance(0.2) ? ({ ttlMs: null, permanent: true } as const) : {}
+  return { networkId, place: { count: 1 }, holder: held.name, ...permanence }
+}
+
+/** Now and then the allocation and holder for a release that ends only one share. */
+export function heldShare(draw: Draw): { id?: number; ifRevision?: null; holder?: string } {
+  if (!isDrawn(draw, 0.2, HOLDER_REQUEST_VERSION)) return {}
+  const held = draw.pick(allHolders(draw.reads).filter(({ kind }) => kind === 'allocation'))
+  return held ? { id: held.id, ifRevision: null, holder: draw.rarely('a0', held.name) } : {}
 }
 
 /** Now and then the pool and name of a holder that has a number. */

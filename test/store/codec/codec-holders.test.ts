@@ -9,6 +9,8 @@ import { t } from '../../support/tap.js'
 
 const takes = [
   take('a', 1),
+  take('a', 1, { count: 1 }, { permanent: true }),
+  take('p', 1, { ip: '10.0.0.8' }, { permanent: true, force: true }),
   take('b', 1, { ip: '10.0.0.9' }, { facts: { shared: true } }),
   take('c', 1, { ip: '10.0.0.9' }),
   takeNetwork('a', 1, 24),
@@ -25,8 +27,8 @@ const commands: readonly Command[] = [
   keep('b', 9),
   take('d', 1, { ip: '10.0.0.9' }),
   take('e', 1, { ip: '10.0.0.9' }),
-  { type: 'allocation.release', id: 2, ifRevision: null, holder: 'd' },
-  { type: 'allocation.release', id: 2, ifRevision: null, holder: 'e', hold: false, reason: 'r' },
+  { type: 'allocation.release', id: 3, ifRevision: null, holder: 'd' },
+  { type: 'allocation.release', id: 3, ifRevision: null, holder: 'e', hold: false, reason: 'r' },
   letGo('a', { pool: 'rts' }),
 ]
 

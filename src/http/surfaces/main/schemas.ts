@@ -18,7 +18,7 @@ import {
   ttlHours,
 } from '../../answer/schema-parts.js'
 import { customFields, factInputSchemas, location, vlanId } from '../../commands/address-facts.js'
-import { holderInput } from '../../commands/holder-fields.js'
+import { holderInput, releasedHolderInput } from '../../commands/holder-fields.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { Reservation, ReserveStep, UnreserveStep } from './addresses/reservation-view.js'
 import { NetworkFilterBody, networkIds } from './networks/network-filter.js'
@@ -246,6 +246,7 @@ export const Release = Type.Object(
     force: forceThat(
       'Nobody uses the address any more, so it is released for all its holders, and is not kept for a DHCP client.',
     ),
+    ...releasedHolderInput,
   },
   {
     title: 'Release',

@@ -8,6 +8,7 @@ import type { NetworkNode } from '../../space/networks/network-node.js'
 import { nodeAtAddress } from '../../space/networks/tree-queries.js'
 import { readAddress } from '../checks.js'
 import { reservationNamedBy } from '../claims/choose-addresses.js'
+import { isWithin } from '../claims/holder-index.js'
 import { heldAllocation, sharedAllocation } from '../claims/holders.js'
 import { invalid, type Refused, refuse } from '../decision.js'
 import type { Allocation } from '../entities.js'
@@ -63,10 +64,14 @@ export function touchToAllocate(
   if (node !== null && holder !== undefined) {
     const existing =
       heldAllocation(context, node, holder, wanted) ?? sharedAllocation(context, node, wanted)
-    // Outside every network, the holder's allocation may be hidden from the caller. The second case then requires a
-    // grant at that allocation's place, which the caller lacks, so the request is refused.
-    if (existing !== null && sees(context, placeOf(context, existing)))
-      return { ...touchToChange(context, existing), places, holder }
+    // Outside the requested network, the holder's allocation may be hidden from the caller. The second case then
+    // requires a grant at that allocation's place, which the caller lacks, so the request is refused.
+    if (existing !== null && sees(context, placeOf(context, existing))) {
+      const change = touchToChange(context, existing)
+      // A grant for the requested network does not cover an allocation that has left it.
+      const hasLeft = !isWithin(context.space.nodeOfClaims(existing.networkId), node)
+      return { ...change, places: hasLeft ? [...places, ...change.places] : places, holder }
+    }
     if (existing !== null) return { places: [placeOf(context, existing)], what }
   }
   const family = node?.network.family ?? 4

@@ -6,6 +6,7 @@ import { type NetworkNode, offeredSpace } from '../../space/networks/network-nod
 import { refuseUngranted } from '../access/command-scopes.js'
 import { knownPlaceOf } from '../access/touch.js'
 import type { HolderRow } from '../claims/holder.js'
+import { homesOf } from '../claims/holders.js'
 import { checkMayAllocate } from '../claims/region-checks.js'
 import type { CommandContext } from '../command-context.js'
 import type { Command } from '../commands.js'
@@ -53,7 +54,7 @@ export function inFirstWithRoom<Plain extends Command>(
   const isGranted = ({ network }: NetworkNode) =>
     context.rights?.allows(level, knownPlaceOf(network)) ?? true
   const holdings = holdingsOf(context, wish, () => offer.wider?.examined() ?? own ?? [])
-  const home = homeOfHolder(context, offer, holdings.rows, wish.kind, isGranted)
+  const home = homeOfHolder(context, offer, holdings.rows, isGranted)
   if (home !== null) return refuseUngranted(context, wish.naming(home)) ?? wish.naming(home)
 
   // An inner network may have its parent's first and last address, which do not count as free.
@@ -146,7 +147,7 @@ export function pairCandidatesOf(
     context.rights?.allows('allocate', knownPlaceOf(network)) ?? true
   const examined = () => offer.wider?.examined() ?? offer.examined() ?? []
   const holdings = holdingsOf(context, wish, examined, 'pairs')
-  const home = homeOfHolder(context, offer, holdings.rows, wish.kind, isGranted)
+  const home = homeOfHolder(context, offer, holdings.rows, isGranted)
   if (home !== null) return { nodes: [home], isUsable: () => true }
   const isOpen = opennessFor(context, choice, wish)
   const isEligible = (node: NetworkNode): boolean =>
@@ -225,21 +226,11 @@ function homeOfHolder(
   context: CommandContext,
   offer: Offer,
   holdings: readonly HolderRow[],
-  kind: HolderRow['kind'],
   isGranted: (node: NetworkNode) => boolean,
 ): NetworkNode | null {
   // What it got from an inheriting network stays its own when another network has room again.
   const { test, order } = offer.wider ?? offer
-  const outwards = (nodes: readonly NetworkNode[]) => [
-    ...new Set(nodes.flatMap(({ parent }) => parent ?? [])),
-  ]
-  const places = holdings.flatMap(row => context.space.node(row.placeId) ?? [])
-  // An inner network that was made since may have adopted it.
-  for (
-    let nodes = kind === 'network' ? outwards(places) : places;
-    nodes.length > 0;
-    nodes = outwards(nodes)
-  ) {
+  for (const nodes of homesOf(context, holdings)) {
     const [home] = nodes
       .filter(node => test.matchesInAnyStatus(node) && isGranted(node))
       .sort(order)
@@ -269,5 +260,5 @@ function holdingsOf(
     if (own.length < limit) return { rows: own, isComplete: true }
   }
   const rows = examined().flatMap(({ network }) => holders.named(name, kind, network.id))
-  return { rows, isComplete: false }
+  return { rows: [...rows, ...holders.displaced(name, kind)], isComplete: false }
 }

@@ -53,6 +53,7 @@ import { checkMayEnd, type EndCause, requireMayEnd } from './ending.js'
 import { claimExpiryMs, noteExpiryChange } from './expiry-shift.js'
 import { warnOfEarlierExpiry } from './expiry-warnings.js'
 import { holdersOf, isShared } from './holder.js'
+import { forgetLeases } from './holder-leases.js'
 import { checkMarking } from './marked-runs.js'
 import { releaseCauseOf } from './release-cause.js'
 import { checkMaySkipHold } from './skip-hold.js'
@@ -160,6 +161,7 @@ export function renewAllocation(
   if (refused !== null) return refused
   const renewed = withExpiry(context, existing, ttlMs === null ? null : context.timeMs + ttlMs)
   warnOfEarlierExpiry(context, existing, renewed)
+  if (ttlMs === null) forgetLeases(context, existing)
   return saveIfChanged(context, 'allocation.renewed', existing, {
     ...withNameAuthor(context, renewed, existing),
     revision: context.revision,

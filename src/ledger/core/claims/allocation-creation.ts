@@ -12,8 +12,8 @@ import { inFirstWithRoom, obstacleOf, type Wish } from '../choice/first-with-roo
 import { warnOfChosenParent } from '../choice/parent-warning.js'
 import type { NetworkChoice } from '../choice/terms.js'
 import type { CommandContext } from '../command-context.js'
-import { answer, type Decision, invalid, type Refused, refuse } from '../decision.js'
-import { promisesIn, withExpiry, withPromises } from '../dhcp/dhcp-guards.js'
+import { answer, type Decision, invalid, type Refused } from '../decision.js'
+import { promisesIn, withPromises } from '../dhcp/dhcp-guards.js'
 import { checkMayEndHold, holdThatYields } from '../dhcp/held-addresses.js'
 import { macsOf } from '../dhcp/host.js'
 import { checkArrivingHost } from '../dhcp/host-guards.js'
@@ -26,11 +26,10 @@ import { handleNewHostname } from '../dns/answer-warnings.js'
 import { decidePublication } from '../dns/published-names.js'
 import { warnIfTtlCapped, withTtlRights } from '../dns/ttl-rights.js'
 import type { Allocation } from '../entities.js'
-import { claimText } from '../history/images.js'
 import { withNameAuthor } from '../hosts/name-author.js'
 import { warnOfReferencedChoice } from '../references/chosen-warning.js'
 import { warnOfRecordsTo } from '../references/reference-warnings.js'
-import { checkSharing, endHold, replaceAllocation, saveIfChanged } from './allocation-changes.js'
+import { checkSharing, endHold } from './allocation-changes.js'
 import { newDetails, readFacts, withNaming } from './allocation-details.js'
 import { recordAllocationChange } from './allocation-history.js'
 import { warnOfAllocation } from './allocation-warnings.js'
@@ -42,9 +41,9 @@ import {
   reservationNamedBy,
 } from './choose-addresses.js'
 import { noteExpiryChange } from './expiry-shift.js'
-import { warnOfEarlierExpiry } from './expiry-warnings.js'
-import { HOLDERS_MAX, holdersOf, isShared } from './holder.js'
-import { checkHolder, fits, heldAllocation, sharedAllocation } from './holders.js'
+import { repeatAllocation, reuseHolderAllocation } from './holder-repeats.js'
+import { noteIfAllocated } from './holder-requests.js'
+import { heldInFormerNetwork } from './holders.js'
 import { endKeptWithWarning } from './kept-in-range.js'
 import { checkNoRangeAround } from './marked-runs.js'
 import { storedNode } from './outside.js'
@@ -67,11 +66,31 @@ export function createAllocation(
   context: CommandContext,
   command: CreateAllocationCommand,
 ): Decision {
-  if (command.among === undefined) return allocateAt(context, command, chooseAddresses)
-  const withNetwork = withChosenNetwork(context, command, command.among)
+  const { holder, among } = command
+  if (among === undefined && holder === undefined)
+    return allocateAt(context, command, chooseAddresses)
+  const withNetwork = among === undefined ? command : withChosenNetwork(context, command, among)
   if (isFailure(withNetwork)) return withNetwork
-  const decision = allocateAt(context, withNetwork, chooseAddresses)
+  const decision =
+    holder === undefined
+      ? allocateAt(context, withNetwork, chooseAddresses)
+      : allocateForHolder(context, { ...withNetwork, holder })
   warnOfChosenParent(context, command, decision)
+  return decision
+}
+
+function allocateForHolder(
+  context: CommandContext,
+  command: CreateAllocationCommand & { readonly holder: string },
+): Decision {
+  const held = heldInFormerNetwork(context, command)
+  if (held !== null)
+    return (
+      checkTtl(command.ttlMs, context.timeMs) ??
+      repeatAllocation(context, held, command, command.networkId)
+    )
+  const decision = allocateAt(context, command, chooseAddresses)
+  noteIfAllocated(context, command.holder, decision)
   return decision
 }
 
@@ -223,63 +242,6 @@ function claimHeldAddress(
   const allocation = withPromises(context, created, ownPromises)
   context.rows.updateAllocation(allocation)
   return allocation
-}
-
-/**
- * Handles a request whose holder already has an allocation, or that adds its holder to a shared address. Of the
- * request's attributes, only the TTL is applied to the existing allocation.
- * @returns null if a new allocation must be created
- */
-export function reuseHolderAllocation(
-  context: CommandContext,
-  node: NetworkNode,
-  { holder: name, place, ttlMs }: Pick<CreateAllocationCommand, 'holder' | 'place' | 'ttlMs'>,
-): Decision | null {
-  if (name === undefined) return null
-  const { timeMs, revision } = context
-  const refused = checkHolder(name) ?? checkTtl(ttlMs, timeMs)
-  if (refused !== null) return refused
-  const requestedExpiryMs = ttlMs === null ? null : timeMs + ttlMs
-  const existing = heldAllocation(context, node, name, place)
-  if (existing === null) {
-    const shared = sharedAllocation(context, node, place)
-    return shared && (checkMayAllocate(node) ?? addHolder(context, shared, name, requestedExpiryMs))
-  }
-  if (!fits(context, existing, place))
-    return refuse({ code: 'holder-differs', name, value: claimText(existing) })
-  const renewed = withExpiry(
-    context,
-    existing,
-    isShared(existing) ? laterExpiry(existing, requestedExpiryMs) : requestedExpiryMs,
-  )
-  const allocation =
-    requestedExpiryMs === null || renewed.expiresMs === existing.expiresMs
-      ? existing
-      : replaceAllocation(context, 'allocation.renewed', existing, {
-          ...withNameAuthor(context, renewed, existing),
-          revision,
-        })
-  warnOfEarlierExpiry(context, existing, allocation)
-  return answer({ type: 'allocation', allocation, repeated: true })
-}
-
-function addHolder(
-  context: CommandContext,
-  shared: Allocation,
-  name: string,
-  requestedMs: number | null,
-): Decision {
-  const holders = [...holdersOf(shared), name]
-  if (holders.length > HOLDERS_MAX)
-    return refuse({ code: 'too-many-holders', ip: claimText(shared), max: HOLDERS_MAX })
-  const expiresMs = laterExpiry(shared, requestedMs)
-  const after = { ...shared, holders, expiresMs, revision: context.revision }
-  return saveIfChanged(context, 'allocation.updated', shared, after)
-}
-
-/** A shared address keeps the later expiry, so that one holder cannot shorten it for the others. null means never. */
-function laterExpiry({ expiresMs }: Allocation, requestedMs: number | null): number | null {
-  return expiresMs === null || requestedMs === null ? null : Math.max(expiresMs, requestedMs)
 }
 
 /**

@@ -1,9 +1,11 @@
 // Keeps the index of holders in step with history, and looks things up in it.
 
+import { HOLDER_REQUEST_VERSION } from '../../declarations/command-versions.js'
 import type { Image } from '../../declarations/image.js'
 import { holderKinds } from '../../declarations/names.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { CommandContext } from '../command-context.js'
+import { DHCP_HOLDER_PREFIX } from '../dhcp/leases.js'
 import type { Change } from '../history/change.js'
 import {
   type HolderEntry,
@@ -12,6 +14,7 @@ import {
   type HolderRows,
   parseHolderCursor,
 } from './holder.js'
+import { leaving } from './holder-requests.js'
 
 type Lookup = Pick<CommandContext, 'rows' | 'space' | 'numbers'>
 
@@ -31,16 +34,26 @@ export type HolderFilter = {
 export type HolderPageRequest = { readonly after: string | null; readonly limit: number }
 
 /** Every change passes here, so no rule can forget the index. */
-export function indexHolders(rows: HolderRows, change: Change): void {
+export function indexHolders(rows: HolderRows, change: Change, version: number): void {
   const { before, after } = change
   if (before?.holders === undefined && after?.holders === undefined) return
   const [old, now] = [keysOf(change, before), keysOf(change, after)]
   const lacks = (keys: readonly HolderKey[], { name, placeId }: HolderKey) =>
     !keys.some(key => key.name === name && key.placeId === placeId)
-  const taken = new Map<string, number | null>()
+  const taken = new Map<string, HolderRow | null>()
   for (const key of old) if (lacks(now, key)) taken.set(key.name, rows.delete(key))
-  for (const key of now)
-    if (lacks(old, key)) rows.insert({ revision: taken.get(key.name) ?? change.revision, ...key })
+  for (const key of now) {
+    if (!lacks(old, key)) continue
+    const moved = taken.get(key.name)
+    if (moved) rows.insert({ ...leavingItsPlace(rows, moved, version), ...key })
+    else rows.insert({ revision: change.revision, ...key })
+  }
+}
+
+/** The DHCP server looks for a lease only in the network that it serves. */
+function leavingItsPlace(rows: HolderRows, row: HolderRow, version: number): HolderRow {
+  const isRemembered = version >= HOLDER_REQUEST_VERSION && !row.name.startsWith(DHCP_HOLDER_PREFIX)
+  return isRemembered ? leaving(rows, row, row.placeId) : row
 }
 
 function keysOf({ entity, entityId: id }: Change, image: Image | null): readonly HolderKey[] {

@@ -1,6 +1,6 @@
 // A holder is a name that an allocation, a network or a number carries, so that its caller can ask for it again.
 
-import { count, oneOf, text } from '../../declarations/field.js'
+import { count, flag, numbers, oneOf, optional, text } from '../../declarations/field.js'
 import { holderKinds } from '../../declarations/names.js'
 import { type RecordOf, record } from '../../declarations/record.js'
 import type { Allocation } from '../entities.js'
@@ -18,11 +18,22 @@ export const HolderRow = record({
   /** An allocation's network, a number's pool, a network itself: its parent is never stored. */
   placeId: count,
   id: count,
-  /** When the holder was taken. A move keeps it. */
+  /** When the holder was last requested; before command version 21, when it was taken. Reshaping keeps it. */
   revision: count,
+  /** The networks that its requests named: for a network, the parents. They need not exist any more. */
+  requestedIn: optional(numbers),
+  /**
+   * Absent unless `requestedIn` begins with the first request. That is unknown after an upgrade, an import or a restore,
+   * so such a holder is also found through every network around its resource.
+   */
+  isTraced: optional(flag),
+  /** The prefix length with which a network was requested. */
+  requestedLength: optional(count),
+  /** The length of its lease on a shared address that another holder keeps permanent. */
+  leaseMs: optional(count),
 })
 export type HolderRow = RecordOf<typeof HolderRow>
-export type HolderKey = Omit<HolderRow, 'revision'>
+export type HolderKey = Pick<HolderRow, 'name' | 'kind' | 'placeId' | 'id'>
 
 /** A row, with its place by name. */
 export type HolderEntry = HolderRow & {
@@ -32,8 +43,12 @@ export type HolderEntry = HolderRow & {
 
 export interface HolderRows {
   insert(row: HolderRow): void
-  /** @returns the revision that the row had; null if there was none */
-  delete(key: HolderKey): number | null
+  /** Replaces the row with the same key. */
+  update(row: HolderRow): void
+  /** @returns the deleted row; null if there was none */
+  delete(key: HolderKey): HolderRow | null
+  /** The rows that were requested in a network other than their place, in key order. */
+  displaced(name: string, kind: HolderRow['kind']): HolderRow[]
   /** In key order. @param placeId null for all places */
   named(name: string, kind: HolderRow['kind'], placeId: number | null): HolderRow[]
   /** In key order, with names compared as UTF-8. @param placeId null for all places */

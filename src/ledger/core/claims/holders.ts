@@ -12,8 +12,9 @@ import { DHCP_HOLDER_PREFIX } from '../dhcp/leases.js'
 import type { Allocation, Network, NumberClaim } from '../entities.js'
 import { claimText } from '../history/images.js'
 import { namedAddress } from './choose-addresses.js'
-import { HOLDER_BYTES_MAX, holdersOf, isShared } from './holder.js'
+import { HOLDER_BYTES_MAX, type HolderRow, holdersOf, isShared } from './holder.js'
 import { isWithin } from './holder-index.js'
+import { rowsRequestedIn, wasRequestedIn } from './holder-requests.js'
 
 /** An import names a block by its CIDR. */
 type Wanted = CreateAllocationCommand['place'] | Cidr
@@ -32,7 +33,10 @@ export function checkHolder(name: string | undefined): Refused | null {
   )
 }
 
-/** What the holder has in the network, or else in an inner one, which may have adopted it. One that fits comes first. */
+/**
+ * What the holder received for a request in this network, wherever that is now, or else what it has in the network. One
+ * that fits comes first.
+ */
 export function heldAllocation(
   context: CommandContext,
   node: NetworkNode,
@@ -40,13 +44,39 @@ export function heldAllocation(
   wanted: Wanted,
 ): Allocation | null {
   const { rows, space } = context
-  let found = rows.holders.named(name, 'allocation', node.network.id)
+  const { id: networkId } = node.network
+  let found = [
+    ...allocationsRequestedIn(context, name, networkId),
+    ...rows.holders.named(name, 'allocation', networkId),
+  ]
   if (found.length === 0 && node.children.length > 0)
     found = rows.holders
       .named(name, 'allocation', null)
-      .filter(({ placeId }) => isWithin(space.node(placeId), node))
+      .filter(({ placeId, isTraced }) => !isTraced && isWithin(space.node(placeId), node))
   const held = found.flatMap(({ id }) => rows.allocation(id) ?? [])
   return (held.length > 1 ? held.find(one => fits(context, one, wanted)) : null) ?? held[0] ?? null
+}
+
+/** What the holder received in a network that has since been merged into another, or deleted without its addresses. */
+export function heldInFormerNetwork(
+  context: CommandContext,
+  { holder: name, networkId, place }: CreateAllocationCommand,
+): Allocation | null {
+  if (name === undefined || 'rangeId' in place || 'address' in place) return null
+  if (context.space.nodeOfClaims(networkId) !== null) return null
+  const [row] = allocationsRequestedIn(context, name, networkId)
+  return row === undefined ? null : context.rows.allocation(row.id)
+}
+
+/** Leaves out the blocks of a deleted pool, which have rows until the `sweep` command releases them. */
+function allocationsRequestedIn(
+  { rows, space }: CommandContext,
+  name: string,
+  networkId: number,
+): HolderRow[] {
+  return rowsRequestedIn(rows.holders, { name, kind: 'allocation' }, networkId).filter(
+    ({ placeId }) => space.nodeOfClaims(placeId) !== null,
+  )
 }
 
 /** Whether the request could have given this allocation. */
@@ -82,23 +112,50 @@ export function sharedAllocation(
   return claim?.status === 'allocated' && isShared(claim) ? claim : null
 }
 
-/** The holder's child of that parent, or else a network further inside, of that length if there is one. */
+/** The network that the holder received from that parent, wherever it is now, or else its child of that parent. */
 export function heldNetwork(
   { rows, space }: CommandContext,
   name: string,
   { parentId, prefixLength }: { readonly parentId: number; readonly prefixLength: number },
 ): Network | null {
   const parent = space.node(parentId)
+  const held = rows.holders.named(name, 'network', null)
+  const requested = held.find(row => wasRequestedIn(row, parentId))
+  if (requested !== undefined) return space.node(requested.id)?.network ?? null
   if (parent === null) return null
-  const inside = rows.holders
-    .named(name, 'network', null)
-    .flatMap(({ id }) => space.node(id) ?? [])
-    .filter(node => isWithin(node.parent, parent))
+  const inside = held.flatMap(({ id, isTraced }) => {
+    const node = space.node(id)
+    const isFound = isTraced ? node?.parent === parent : isWithin(node?.parent ?? null, parent)
+    return isFound && node !== null ? [node] : []
+  })
   const node =
     inside.find(one => one.parent === parent) ??
     inside.find(one => one.network.prefixLength === prefixLength) ??
     inside[0]
   return node?.network ?? null
+}
+
+/**
+ * For a request that offers several networks: those in which it would find one of these rows, in groups. The networks
+ * that earlier requests named come first.
+ */
+export function* homesOf(
+  { space }: CommandContext,
+  held: readonly HolderRow[],
+): Generator<readonly NetworkNode[]> {
+  const outwards = (nodes: readonly NetworkNode[]) => [
+    ...new Set(nodes.flatMap(({ parent }) => parent ?? [])),
+  ]
+  const homes = (some: readonly HolderRow[]) =>
+    some.flatMap(({ kind, placeId }) => {
+      const node = space.node(placeId)
+      return (kind === 'network' ? node?.parent : node) ?? []
+    })
+  const live = held.filter(({ placeId }) => space.nodeOfClaims(placeId) !== null)
+  yield live.flatMap(({ requestedIn = [] }) => requestedIn.flatMap(id => space.node(id) ?? []))
+  yield homes(live)
+  const untraced = homes(live.filter(({ isTraced }) => !isTraced))
+  for (let nodes = outwards(untraced); nodes.length > 0; nodes = outwards(nodes)) yield nodes
 }
 
 export function heldNumber(

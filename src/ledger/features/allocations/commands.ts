@@ -39,6 +39,8 @@ export type CreateAllocationCommand = {
   readonly facts?: AllocationFacts
   /** A name chosen by the client. Repeating the request with the same name returns the same allocation. */
   readonly holder?: string
+  /** With `holder` and without `ttlMs`: removes the expiry of the allocation that the holder already has. */
+  readonly permanent?: true
   /** Declares that the device for which the requested address is on hold is gone, so that the hold may end early. */
   readonly force?: true
   /** Allocates in the first of these networks that has room. It is valid only with `count` or `prefixLength`. */
@@ -90,6 +92,7 @@ export const allocationCommands = {
     holder: since(HOLDER_VERSION, PLAIN),
     force: since(PROMISE_VERSION, PLAIN),
     among: since(CHOICE_VERSION, part(NetworkChoice)),
+    permanent: since(HOLDER_REQUEST_VERSION, PLAIN),
   }).asStep(3),
   'allocation.update': packedByHand<UpdateAllocationCommand>(8, 1, 'update', {
     ...plain('id', 'ifRevision'),

@@ -19,6 +19,7 @@ import {
   using,
 } from '../../core/access/touch-targets.js'
 import { readAddress } from '../../core/checks.js'
+import { heldInFormerNetwork } from '../../core/claims/holders.js'
 import { rangeText } from '../../core/claims/range.js'
 import type { Command } from '../../core/commands.js'
 import { refuse } from '../../core/decision.js'
@@ -37,6 +38,11 @@ export function ofNewAllocation(
   // With `among`, the network is not known yet, so the rule checks the grants for the network that it chooses.
   if (command.among !== undefined) return []
   const { place, facts, holder } = command
+  const held = heldInFormerNetwork(context, command)
+  if (held !== null && holder !== undefined)
+    return sees(context, placeOf(context, held))
+      ? [{ ...touchToChange(context, held), holder }]
+      : refuse({ code: 'network-not-found', id: command.networkId })
   return atDestination(context, command, found => [
     touchToAllocate(context, found, place, holder),
     ...natReference(context, facts?.customFields),

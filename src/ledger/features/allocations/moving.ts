@@ -18,6 +18,7 @@ import {
 } from '../../core/claims/choose-addresses.js'
 import { checkMayEnd } from '../../core/claims/ending.js'
 import { correctedExpiryMs } from '../../core/claims/expiry-shift.js'
+import { holderRowsOf, leaving, passRequestsTo } from '../../core/claims/holder-requests.js'
 import { checkHoldersFree } from '../../core/claims/holders.js'
 import { checkNoRangeAround } from '../../core/claims/marked-runs.js'
 import { checkMayAllocate } from '../../core/claims/region-checks.js'
@@ -101,12 +102,16 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
   const tags = decideTags(context, old, node, claimText(planned))
   const ttlMs = old.expiresMs === null ? null : correctedExpiryMs(context, old) - context.timeMs
   const next = { ...planned, id: context.rows.lastId('allocation') + 1 }
+  const requests = holderRowsOf(context, old).map(row =>
+    leaving(context.rows.holders, row, old.networkId),
+  )
   releaseClaim(context, old, 'moved', leftDetails(old, next))
   const facts = withNaming(
     { ...old, tags, details: movedDetails(old), ttlMs, former: old },
     publication,
   )
   const allocation = claimPlace(context, node, place, held, facts)
+  passRequestsTo(context, requests, allocation)
   // The host's own settings may name its old address, and they did not count while it was released.
   warnOfReferencesLeft(context, old, one => one.kind === 'host' && one.host.id === allocation.id)
   for (const id of mapped.ids) pointNatAt(context, id, allocation)

@@ -12,7 +12,9 @@ import {
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, invalid, type Refused } from '../../core/decision.js'
 import { isLeaseHolder } from '../../core/dhcp/dhcp-fields.js'
+import type { Allocation } from '../../core/entities.js'
 import { resolveVrfCidr } from '../../core/vrf-cidr.js'
+import { HOLDER_REQUEST_VERSION } from '../../declarations/command-versions.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { CreateAllocationCommand } from '../allocations/commands.js'
 import type { NetworkStep } from './steps.js'
@@ -34,17 +36,37 @@ export function createHeld(
     return invalid('holders', holders.length, 'are too many, or one is named twice')
   // No request may name a client's holder, so a lease gets it afterwards.
   const isLease = 'ip' in command.place && holders.length === 1 && isLeaseHolder(holder)
+  let isAddedLater = isLease
   for (const name of holders) {
     const held = heldAllocation(context, node, name, command.place)
-    const refused = (isLease ? null : checkHolder(name)) ?? (held && holderTaken(name, held))
+    const refused = (isLease ? null : checkHolder(name)) ?? checkNoRival(context, node, name, held)
     if (refused !== null) return refused
+    // A request under this name would return the allocation in the other network.
+    isAddedLater ||= held !== null
   }
-  const decision = create(isLease ? command : { ...command, holder })
-  if ((isLease || holders.length > 1) && decision.ok && decision.result.type === 'allocation') {
+  const decision = create(isAddedLater ? command : { ...command, holder })
+  if (
+    (isAddedLater || holders.length > 1) &&
+    decision.ok &&
+    decision.result.type === 'allocation'
+  ) {
     const { allocation } = decision.result
     replaceAllocation(context, 'allocation.updated', allocation, { ...allocation, holders })
   }
   return decision
+}
+
+/** A holder can have one allocation in each network. @param held what a request in the network would return */
+function checkNoRival(
+  { rows, version }: CommandContext,
+  { network }: NetworkNode,
+  name: string,
+  held: Allocation | null,
+): Refused | null {
+  if (version < HOLDER_REQUEST_VERSION) return held && holderTaken(name, held)
+  const [row] = rows.holders.named(name, 'allocation', network.id)
+  const rival = row === undefined ? null : rows.allocation(row.id)
+  return rival && holderTaken(name, rival)
 }
 
 /** Refuses if another child of the new network's parent has its holder. */

@@ -11,6 +11,7 @@ import {
   type Touches,
 } from '../../core/access/touch.js'
 import {
+  ifSeen,
   inNetwork,
   ofNetwork,
   seenNetwork,
@@ -18,6 +19,7 @@ import {
   seenVrfId,
   using,
 } from '../../core/access/touch-targets.js'
+import { isWithin } from '../../core/claims/holder-index.js'
 import { heldNetwork } from '../../core/claims/holders.js'
 import { isKept } from '../../core/claims/import-reservations.js'
 import { reservationsAt } from '../../core/claims/reservation-placement.js'
@@ -57,8 +59,17 @@ export function ofNewNetwork(
       ...link,
       ...wishedWire(context, site, fields),
     ])
+  const held = holder === undefined ? null : heldNetwork(context, holder, place)
+  const heldNode = held && context.space.node(held.id)
+  const requested = context.space.node(place.parentId)
+  // The holder's network has left the parent, so the caller's grants must cover it where it is now.
+  if (holder !== undefined && heldNode && !(requested && isWithin(heldNode, requested))) {
+    if (ifSeen(context, heldNode) !== null) return [{ ...ofNetwork(heldNode), holder }]
+    return using(seenNetwork(context, place.parentId), parent => [
+      { ...inNetwork(heldNode), what: inNetwork(parent).what },
+    ])
+  }
   return using(seenNetwork(context, place.parentId), parent => {
-    const held = holder === undefined ? null : heldNetwork(context, holder, place)
     if (holder !== undefined && held !== null) {
       const what = () => formatCidr(held)
       return [{ ...inNetwork(parent), holder, what, creators: () => [held.creatorId] }]

@@ -6,6 +6,7 @@ import { checkHoldHours, checkPrefixLength } from '../../core/checks.js'
 import { inFirstWithRoom, obstacleOf } from '../../core/choice/first-with-room.js'
 import { chooseSubnet } from '../../core/choice/next-free.js'
 import { heldBy } from '../../core/claims/holder.js'
+import { holderRowsOf, noteFirstRequest, noteRepeat } from '../../core/claims/holder-requests.js'
 import { checkHolder, heldNetwork } from '../../core/claims/holders.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -59,7 +60,11 @@ export function prepareCreation(
   return {
     effects: () =>
       effectsOf(context, [], [{ ...plan, target: plannedNetwork(context, plan, facts) }]),
-    write: () => answer({ type: 'network', network: makeNetwork(context, plan, facts) }),
+    write: () => {
+      const network = makeNetwork(context, plan, facts)
+      if ('parentId' in place) noteFirstRequest(context, command.holder, network, place.parentId)
+      return answer({ type: 'network', network })
+    },
   }
 }
 
@@ -106,11 +111,15 @@ function prepareAgain(
     return invalid('holder', name, 'is only for the next free network of a parent')
   const network = heldNetwork(context, name, place)
   if (network === null) return null
-  if (network.prefixLength !== place.prefixLength)
+  const [row] = holderRowsOf(context, network, [name])
+  if (![network.prefixLength, row?.requestedLength].includes(place.prefixLength))
     return refuse({ code: 'holder-differs', name, value: formatCidr(network) })
   return {
     effects: () => effectsOf(context, [], []),
-    write: () => answer({ type: 'network', network, repeated: true }),
+    write: () => {
+      noteRepeat(context, name, network, place.parentId)
+      return answer({ type: 'network', network, repeated: true })
+    },
   }
 }
 

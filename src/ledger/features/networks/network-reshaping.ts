@@ -13,6 +13,7 @@ import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.j
 import { relatedNetworksOf } from '../../space/networks/tree-queries.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
 import { SPLIT_PARTS_MAX } from './reshape-commands.js'
+import { keepingRequests, mergedHolders } from './reshape-holders.js'
 import { overlappingNetworkRefusal, prepareReshaping } from './reshape-networks.js'
 
 export function resizeNetwork(
@@ -49,7 +50,7 @@ export function prepareResize(
   if (!cidrContains(cidr, network) && !cidrContains(network, cidr))
     return invalid('cidr', command.cidr, `must contain ${formatCidr(network)}, or lie in it`)
   if (cidr.prefixLength === network.prefixLength) return unchanged(context, network)
-  return prepareReshaping(
+  return prepare(
     context,
     [node],
     [{ ...network, ...cidr }],
@@ -86,7 +87,7 @@ export function prepareSplit(
     // The first part keeps the network's id and holder; 0 marks a new network.
     return { ...(index === 0 ? network : { ...unheld, id: 0 }), ...cidr, subnet: facet }
   })
-  return prepareReshaping(context, [node], targets, command.carry ?? [], networks => {
+  return prepare(context, [node], targets, command.carry ?? [], networks => {
     const results = networks.map(part => ({ type: 'network', network: part }) as const)
     return answer({ type: 'transaction', results })
   })
@@ -126,14 +127,10 @@ export function prepareMerge(
     subnet ??
     nodes.find(source => (source.network.subnet?.gateway ?? null) === gateway)?.network.subnet ??
     null
-  const merged = { ...network, ...cidr, subnet: facet && { ...facet, gateway } }
-  return prepareReshaping(
-    context,
-    inTreeOrder(nodes),
-    [merged],
-    command.carry ?? [],
-    firstNetworkResult,
-  )
+  const holders = mergedHolders(context, nodes)
+  if (isFailure(holders)) return holders
+  const merged = { ...network, ...cidr, ...holders, subnet: facet && { ...facet, gateway } }
+  return prepare(context, inTreeOrder(nodes), [merged], command.carry ?? [], firstNetworkResult)
 }
 
 export function prepareMove(
@@ -152,7 +149,14 @@ export function prepareMove(
   if (obstacle !== undefined) return overlappingNetworkRefusal(network, obstacle)
   const tree = subtreeOf(node)
   const targets = tree.map(source => ({ ...source.network, vrfId: vrf.id }))
-  return prepareReshaping(context, tree, targets, command.carry ?? [], firstNetworkResult)
+  return prepare(context, tree, targets, command.carry ?? [], firstNetworkResult)
+}
+
+function prepare(
+  ...[context, sources, targets, carry, answerWith]: Parameters<typeof prepareReshaping>
+): Prepared | Refused {
+  const finish = keepingRequests(context, sources, answerWith)
+  return prepareReshaping(context, sources, targets, carry, finish)
 }
 
 function firstNetworkResult(networks: readonly Network[]): Decision {

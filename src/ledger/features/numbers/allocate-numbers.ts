@@ -6,6 +6,7 @@ import { isFailure } from '../../../lib/index.js'
 import { changeDetails } from '../../core/catalogue/detail-checks.js'
 import { checkLine, checkRevision, NAME_CHARACTERS_MAX } from '../../core/checks.js'
 import { heldBy } from '../../core/claims/holder.js'
+import { noteRepeat } from '../../core/claims/holder-requests.js'
 import { checkHolder, heldNumber } from '../../core/claims/holders.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -71,9 +72,10 @@ function numberAgain(
 ): Decision | null {
   const number = name === undefined ? null : heldNumber(context, pool.id, name)
   if (name === undefined || number === null) return null
-  return value === null || parseNumber(pool, value) === number.value
-    ? answer({ type: 'number', number, pool, repeated: true })
-    : refuse({ code: 'holder-differs', name, value: formatNumber(pool, number.value) })
+  if (value !== null && parseNumber(pool, value) !== number.value)
+    return refuse({ code: 'holder-differs', name, value: formatNumber(pool, number.value) })
+  noteRepeat(context, name, number, null)
+  return answer({ type: 'number', number, pool, repeated: true })
 }
 
 export function updateNumber(context: CommandContext, command: Command<'number.update'>): Decision {

@@ -4,10 +4,9 @@ import { isFailure } from '../../../lib/index.js'
 import { checkRevision, checkTtl } from '../../core/checks.js'
 import { choosePoolBlock } from '../../core/choice/next-free.js'
 import { releaseClaim } from '../../core/claims/allocation-changes.js'
-import {
-  claimChosenAddresses,
-  reuseHolderAllocation,
-} from '../../core/claims/allocation-creation.js'
+import { claimChosenAddresses } from '../../core/claims/allocation-creation.js'
+import { reuseHolderAllocation } from '../../core/claims/holder-repeats.js'
+import { noteFirstRequest } from '../../core/claims/holder-requests.js'
 import { checkMayAllocate } from '../../core/claims/region-checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -51,6 +50,7 @@ export function allocateBlock(
   }
   const facts = { hostname: null, description, owner, tags: [], details: null, ttlMs, holder }
   const allocation = claimChosenAddresses(context, node, chosen, facts)
+  noteFirstRequest(context, holder, allocation, network.id)
   return answer({ type: 'block', allocation, network })
 }
 

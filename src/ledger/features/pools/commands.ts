@@ -1,6 +1,6 @@
 import { command, since } from '../../declarations/command.js'
-import { HOLDER_VERSION } from '../../declarations/command-versions.js'
-import { maybe, number, oneOf, optional, text } from '../../declarations/field.js'
+import { HOLDER_REQUEST_VERSION, HOLDER_VERSION } from '../../declarations/command-versions.js'
+import { flag, maybe, number, oneOf, optional, text } from '../../declarations/field.js'
 import { strategies } from '../../declarations/names.js'
 import { changes } from '../../declarations/record.js'
 
@@ -28,6 +28,8 @@ export const poolCommands = {
     owner: maybe(text),
     ttlMs: maybe(number),
     holder: since(HOLDER_VERSION, optional(text)),
+    /** Removes the expiry of the block that the holder already has. */
+    permanent: since(HOLDER_REQUEST_VERSION, optional(flag)),
   }).asStep(3),
   /** The CIDR must match a block exactly. */
   'block.release': command(26, 3, 'release', {

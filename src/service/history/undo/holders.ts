@@ -25,8 +25,11 @@ export function undoHoldersAndEdit(
     ...rejoins(change),
     ...joined.map(name => ({ type: 'holder.release', name, ...place }) as const),
   ]
-  const edits = undoAllocationEdit(change, context)
-  if (holders.length === 0) return edits
+  const allEdits = undoAllocationEdit(change, context)
+  if (holders.length === 0) return allEdits
+  // A permanent holder that returns removes the expiry itself, and a renewal would make the others permanent too.
+  const isPermanentAgain = before?.expires_at === null && rejoins(change).length > 0
+  const edits = allEdits.filter(({ type }) => !isPermanentAgain || type !== 'allocation.renew')
   // Holders come and go while the address is shared.
   const steps = before?.shared ? [...edits, ...holders] : [...holders, ...edits]
   return [
@@ -38,8 +41,9 @@ export function undoHoldersAndEdit(
 /** Those who let go of a shared address join it again. */
 export function rejoins({ before, after }: NetChange): TransactionStep[] {
   const place = { networkId: Number(after?.network_id), place: { ip: String(after?.ip) } }
-  // The shortest lease leaves the address's expiry as it is; none would lift it.
-  const nothing = { hostname: null, description: null, tags: [], ttlMs: 1 }
+  // The shortest lease leaves an expiry as it is. History does not say who needed a permanent address for good.
+  const ttlMs = before?.expires_at === null ? null : 1
+  const nothing = { hostname: null, description: null, tags: [], ttlMs }
   return holdersIn(before)
     .filter(name => !holdersIn(after).includes(name))
     .map(holder => ({ type: 'allocation.create', ...place, ...nothing, holder }))

@@ -50,7 +50,7 @@ function released(count: number) {
   return { type: 'holders', released: count, next: null }
 }
 
-t.test('asking again gives the same and writes nothing; asking for more is refused', async t => {
+t.test('asking again gives the same and writes no history; asking for more is refused', async t => {
   const inVrf = (address: string) => ({ vrf: 'default', address, outside: false })
   const rt = (value: string | null) => ({ ...number('rts', value), holder: 'a' })
   const link = (length: number) => block('links', length, { holder: 'a' })
@@ -106,10 +106,10 @@ t.test('a name is unique in each network, and follows its address inwards', asyn
   const world = planned(take('a', 2), take('a', 3))
   const taken = world.revision - 1
   const inner = world.network('10.1.0.0/25')
-  t.match(world.result(take('a', 2)), { repeated: true, allocation: { networkId: inner.id } })
   t.match(world.ledger.holderPage({ networkId: 2 }, { after: null, limit: 9 }), [
     { networkId: inner.id, revision: taken },
   ])
+  t.match(world.result(take('a', 2)), { repeated: true, allocation: { networkId: inner.id } })
   t.strictSame(world.result(letGo('a', { networkId: 2 })), released(1))
   t.strictSame(listed(world), ['a allocation 3'])
 

@@ -14,7 +14,7 @@ import {
 import { ApiError, invalidValueError } from '../../../answer/api-error.js'
 import { ttlMs } from '../../../answer/timestamps.js'
 import { readFacts, readNewFacts } from '../../../commands/address-facts.js'
-import { holderOf } from '../../../commands/holder-fields.js'
+import { holderOf, permanenceOf } from '../../../commands/holder-fields.js'
 import { requireId, requireIdOrStepRef } from '../../../request/ids.js'
 import { choiceOf } from '../networks/network-filter.js'
 import type { AllocationPatch, MoveStep, NewAllocation } from '../schemas.js'
@@ -57,6 +57,7 @@ export function allocationCommand<Ref extends StepReference>(
     // Omitted when empty, so that older nodes understand the command.
     ...(Object.keys(facts).length === 0 ? {} : { facts }),
     ...holderOf(body),
+    ...(body.ttl_hours === null && permanenceOf(body)),
     ...(among && { among }),
     ...(body.force ? FORCED : {}),
   }

@@ -38,7 +38,10 @@ export const Holder = view<HolderEntry, Held>('Holder', {
   pool: [orNull('The pool of a number or block.'), (_, { pool }) => pool ?? null],
   hostname: [stringOrNull, (_, { hostname }) => hostname ?? null],
   mac_address: [stringOrNull, (_, { mac }) => mac ?? null],
-  revision: [Type.Integer({ description: 'When the holder took it.' }), ({ revision }) => revision],
+  revision: [
+    Type.Integer({ description: 'When the holder last requested it.' }),
+    ({ revision }) => revision,
+  ],
 })
 
 export function heldBy({ kind, id, placeId }: HolderEntry, reads: Reads): Held {
