@@ -342,6 +342,7 @@ export type Bulk = {
           readonly revision?: number | undefined
           readonly hold?: false | undefined
           readonly force?: boolean | undefined
+          readonly holder?: string | undefined
         }
       | undefined
     readonly restore?: RestoreStep | undefined
@@ -3421,6 +3422,7 @@ export type Release = {
   readonly revision?: number | undefined
   readonly hold?: false | undefined
   readonly force?: boolean | undefined
+  readonly holder?: string | undefined
 }
 
 export type ReleaseBlockStep = {
@@ -3440,6 +3442,7 @@ export type ReleaseStep = {
   readonly revision?: number | undefined
   readonly hold?: false | undefined
   readonly force?: boolean | undefined
+  readonly holder?: string | undefined
 }
 
 export type Released = {

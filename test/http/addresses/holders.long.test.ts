@@ -114,7 +114,8 @@ t.test('a repeat with a null TTL removes the expiry', async t => {
   ] as const) {
     await make(path, { ...body, ttl_hours: 1 })
     t.type((await admin(`POST ${path}`, body)).json.expires_at, 'string', path)
-    t.equal((await admin(`POST ${path}`, { ...body, ttl_hours: null })).json.expires_at, null, path)
+    const { status, json } = await admin(`POST ${path}`, { ...body, ttl_hours: null })
+    t.strictSame([status, json.expires_at ?? null], [200, null], path)
   }
 })
 

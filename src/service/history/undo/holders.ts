@@ -1,5 +1,5 @@
 // Builds the transaction steps that give an allocation the holders that it had before a change.
-import type { Image, TransactionStep } from '../../../ledger/index.js'
+import type { Command, Image, TransactionStep } from '../../../ledger/index.js'
 import { undoAllocationEdit } from './edits.js'
 import type { NetChange, UndoContext } from './steps.js'
 
@@ -15,16 +15,13 @@ export function undoHoldersAndEdit(
   change: NetChange,
   context: UndoContext,
 ): readonly TransactionStep[] | string {
-  const { id, revision, before, after } = change
-  const joined = holdersIn(after).filter(name => !holdersIn(before).includes(name))
-  if (joined.length > 0 && holdersIn(before).length === 0)
-    return `${joined[0]} became the first holder of ${after?.ip}, and letting go would release it`
-  const place = { networkId: Number(after?.network_id), pool: null, ip: String(after?.ip) }
+  const { before, after } = change
+  const leaving = leaves(change)
+  const [joined] = leaving
+  if (joined !== undefined && holdersIn(before).length === 0)
+    return `${joined.name} became the first holder of ${after?.ip}, and letting go would release it`
   // Joins come first, or the last to let go would release the address.
-  const holders = [
-    ...rejoins(change),
-    ...joined.map(name => ({ type: 'holder.release', name, ...place }) as const),
-  ]
+  const holders = [...rejoins(change), ...leaving]
   const allEdits = undoAllocationEdit(change, context)
   if (holders.length === 0) return allEdits
   // A permanent holder that returns removes the expiry itself, and a renewal would make the others permanent too.
@@ -33,7 +30,7 @@ export function undoHoldersAndEdit(
   // Holders come and go while the address is shared.
   const steps = before?.shared ? [...edits, ...holders] : [...holders, ...edits]
   return [
-    { type: 'allocation.update', id, ifRevision: revision, set: {} },
+    revisionCheck(change),
     ...steps.map(step => ('ifRevision' in step ? { ...step, ifRevision: null } : step)),
   ]
 }
@@ -47,4 +44,27 @@ export function rejoins({ before, after }: NetChange): TransactionStep[] {
   return holdersIn(before)
     .filter(name => !holdersIn(after).includes(name))
     .map(holder => ({ type: 'allocation.create', ...place, ...nothing, holder }))
+}
+
+/** For an allocation that a change made live. Holders that joined a restored address in that change leave it first. */
+export function releasesOf(
+  change: NetChange,
+  release: Command<'allocation.release'>,
+): TransactionStep[] {
+  const leaving = leaves(change)
+  if (leaving.length === 0 || leaving.length === holdersIn(change.after).length) return [release]
+  return [revisionCheck(change), ...leaving, { ...release, ifRevision: null }]
+}
+
+/** Those who joined a shared address let go of it. */
+function leaves({ before, after }: NetChange): Command<'holder.release'>[] {
+  const place = { networkId: Number(after?.network_id), pool: null, ip: String(after?.ip) }
+  return holdersIn(after)
+    .filter(name => !holdersIn(before).includes(name))
+    .map(name => ({ type: 'holder.release', name, ...place }))
+}
+
+/** Joining and letting go carry no revision, so an empty edit checks it for them. */
+function revisionCheck({ id, revision }: NetChange): TransactionStep {
+  return { type: 'allocation.update', id, ifRevision: revision, set: {} }
 }

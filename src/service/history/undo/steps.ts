@@ -21,7 +21,7 @@ import {
   undoVrfEdit,
   wasMarkedByImport,
 } from './edits.js'
-import { holdersIn, rejoins, undoHoldersAndEdit } from './holders.js'
+import { holdersIn, rejoins, releasesOf, undoHoldersAndEdit } from './holders.js'
 import { type NameOf, obstacleOf, undoRecord, undoZone } from './zones.js'
 
 /** The net effect of one log entry on one entity. */
@@ -145,8 +145,8 @@ function undoAllocation(change: NetChange, context: UndoContext): readonly UndoS
   if (isAllocated(after)) {
     // Undoing one's own recent allocation skips the hold period, so the address is free at once.
     const hold = before === null && context.isFresh ? ({ hold: false } as const) : {}
-    const command = { type: 'allocation.release', id, ifRevision: revision, ...hold } as const
-    return [{ command, frees: true }]
+    const release = { type: 'allocation.release', id, ifRevision: revision, ...hold } as const
+    return releasesOf(change, release).map(command => ({ command, frees: true }))
   }
   if (!isAllocated(before)) return 'it was not in use before or after the change'
   // No revision check, as the end of the address's hold period may have changed the revision since.

@@ -2,20 +2,12 @@
 
 import { Type } from '@sinclair/typebox'
 import { type Allocation, fqdnOf, isDhcpLease } from '../../../../ledger/index.js'
-import { Refused } from '../../../../service/index.js'
 import { requireStepPermissions } from '../../../access/authorize.js'
-import { ApiError, invalidValueError } from '../../../answer/api-error.js'
+import { invalidValueError } from '../../../answer/api-error.js'
 import { etagWith, notModified } from '../../../answer/etag-answers.js'
 import { listOf } from '../../../answer/schema-parts.js'
-import { replayHeaders } from '../../../answer/send.js'
 import type { Call } from '../../../call.js'
-import {
-  createdOrRepeatedStatus,
-  holderOf,
-  isRepeated,
-  REPEATED,
-  releasedHolderInput,
-} from '../../../commands/holder-fields.js'
+import { createdOrRepeatedStatus, isRepeated, REPEATED } from '../../../commands/holder-fields.js'
 import { expectAllocation, submit } from '../../../commands/submit.js'
 import { expiryListParameters } from '../../../lists/expiry-lists.js'
 import { answerSlowList, pageParameters } from '../../../lists/lists.js'
@@ -31,21 +23,18 @@ import { addressListRoutes } from './address-list.js'
 import {
   allocationCommand,
   moveCommand,
-  releaseCommand,
   renewCommand,
   restoreCommand,
   updateCommand,
 } from './allocation-command.js'
+import { deleteAllocation, releaseAllocation } from './allocation-releases.js'
 import { listExpiringOrConflicting } from './allocation-selections.js'
 import { bulkCommand, presentBulk } from './allocation-steps.js'
 import { hostParameters, isSearch, listFound } from './found-allocations.js'
 import { allocationsAt } from './lookups.js'
 import { submitForHosts } from './other-family.js'
-import { releaseRevision } from './release-revision.js'
 
 const tag = 'Allocations'
-const RELEASED =
-  'The addresses are free again, temporarily on hold, or kept by their other holders.'
 
 const createAllocation = defineRoute({
   method: 'POST',
@@ -91,65 +80,6 @@ const readAllocation = defineRoute({
     const etag = etagOf(call, allocation)
     if (isNotModified(call, etag)) return notModified(etag)
     return allocationAnswer(call, allocation, 200, [])
-  },
-})
-
-const releaseAllocation = defineRoute({
-  method: 'POST',
-  paths: ['/api/v1/allocations/:id/release'],
-  id: 'releaseAllocation',
-  tag,
-  summary: 'Release',
-  permission: 'release',
-  previewable: true,
-  scoped: true,
-  conditional: true,
-  body: schemas.Release,
-  bodyOptional: true,
-  example: {},
-  answers: { 204: { description: RELEASED } },
-  handle: async (call, { body }) => {
-    // The expected revision comes from the body or from If-Match.
-    const ifRevision = releaseRevision(call, body.revision)
-    const command = releaseCommand<never>({ ...body, id: call.param('id') })
-    const { headers } = await submitForHosts(call, { ...command, ifRevision }, body)
-    return { status: 204, body: null, headers }
-  },
-})
-
-const deleteAllocation = defineRoute({
-  method: 'DELETE',
-  paths: ['/api/v1/allocations/:id'],
-  id: 'deleteAllocation',
-  tag,
-  summary: 'Release, for tools that expect DELETE',
-  description:
-    'The allocation stays readable as a past one. If it has ended already, or the given holder does not hold it, this is 404.',
-  permission: 'release',
-  previewable: true,
-  scoped: true,
-  conditional: true,
-  query: Type.Object(releasedHolderInput),
-  answers: { 204: { description: RELEASED } },
-  handle: async (call, { query }) => {
-    const id = call.param('id')
-    const command = {
-      ...releaseCommand<never>({ id, ...query }),
-      ifRevision: ifMatchRevision(call),
-    }
-    // The holder is part of the request that an Idempotency-Key stands for.
-    const body = query.holder === undefined ? null : holderOf(query)
-    const { headers } = await submitForHosts(call, command, body).catch(error => {
-      if (!(error instanceof Refused)) throw error
-      const { refusal } = error
-      const lacksHolder = refusal.code === 'invalid' && refusal.field === 'holder'
-      if (refusal.code !== 'allocation-ended' && !lacksHolder) throw error
-      const problem = lacksHolder ? `is not held by ${query.holder}` : 'has ended'
-      // Tools such as Terraform recognise only a 404 as meaning that the resource has already been deleted.
-      const replayed = replayHeaders(error.replayedFrom)
-      throw new ApiError(404, 'allocation-not-found', `Allocation ${id} ${problem}.`, {}, replayed)
-    })
-    return { status: 204, body: null, headers }
   },
 })
 
