@@ -152,7 +152,7 @@ export class Responder {
       ...ruleNamesOf(exchange),
     }
     this.dependencies.decided?.(decision, arrival)
-    if (reason === 'referenced') this.#warnOfReferenced(decision)
+    if (reason === 'all-referenced') this.#warnOfReferenced(decision)
     if (exchange === null || reply === undefined) return null
     return {
       type: reply.type,
@@ -162,13 +162,13 @@ export class Responder {
     }
   }
 
-  /** Any client can cause this warning, so it is rate-limited. The decisions list every such offer. */
-  #warnOfReferenced({ timeMs, ip, mac }: DhcpDecision): void {
+  /** Any client can cause this warning, so it is rate-limited. The decisions list every such client. */
+  #warnOfReferenced({ timeMs, mac }: DhcpDecision): void {
     if (timeMs - this.#warnedMs < WARN_EVERY_MS) return
     this.#warnedMs = timeMs
     this.dependencies.log.warn(
-      { ip, mac },
-      'a DHCP client was offered an address that a DNS record or DHCP setting refers to, because no other address is available',
+      { mac },
+      'a DHCP client got no offer, because DNS records, DHCP settings or scans show that the remaining free addresses are in use',
     )
   }
 

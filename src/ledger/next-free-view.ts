@@ -1,8 +1,10 @@
 // Queries about automatic allocation: which addresses it may choose, in which order, and what refers to an address.
 
-import { choosableInNetwork, choosableInRange, unreferencedOf } from './core/choice/choosable.js'
+import { choosableInNetwork, choosableInRange } from './core/choice/choosable.js'
 import { inOrderOfChoice, unusedBlocksOf } from './core/choice/next-free.js'
-import { momentOf, openStretches, passedOver } from './core/dhcp/passed-over.js'
+import { unusedOf } from './core/choice/unused.js'
+import { firstUseIn, usesIn } from './core/choice/uses.js'
+import { equipmentIn, momentOf, openStretches, passedOver } from './core/dhcp/passed-over.js'
 import { type Reference, referencesTo } from './core/references/lookup.js'
 import { RangeView } from './features/ranges/range-view.js'
 import type { Address } from './space/address/address-text.js'
@@ -45,18 +47,30 @@ export class NextFreeView extends RangeView {
     return inOrderOfChoice(moment, choosableInRange(moment, place, this.#passedOver(place.node)))
   }
 
-  /** The range's free addresses that are not chosen last, in address order. */
-  unreferencedInRange(id: number, from = 0n): Iterable<AddressRange> {
+  /** The range's free addresses that nothing uses, in address order. It ignores what a restore may have lost. */
+  unusedInRange(id: number, from = 0n): Iterable<AddressRange> {
     const place = this.state().space.ranges.get(id)
     if (place === null) return []
     const moment = this.#moment()
     const { first, last } = place.range
     const bounds = { first: from > first ? from : first, last }
-    return unreferencedOf(moment, { ...choosableInRange(moment, place, []), bounds })
+    return unusedOf(moment, { ...choosableInRange(moment, place, []), bounds })
   }
 
-  isChosenLast(vrfId: number, address: Address): boolean {
-    return this.state().references.addresses.has(vrfId, address)
+  /** Whether a record, a DHCP setting, a node or a recent sighting shows that an address of the network is in use. */
+  isInUse(networkId: number, value: bigint): boolean {
+    const node = this.state().space.node(networkId)
+    if (node === null) return false
+    const area = { network: node.network, node, passed: [] }
+    return firstUseIn(this.#moment(), area, { first: value, last: value }) !== null
+  }
+
+  /** The addresses of a part of the network that automatic choice skips even if they are free, in address order. */
+  usedIn(networkId: number, part: AddressRange): Iterable<AddressRange> {
+    const node = this.state().space.node(networkId)
+    if (node === null) return []
+    const moment = this.#moment()
+    return usesIn(moment, { network: node.network, node, passed: equipmentIn(moment, node) }, part)
   }
 
   /** Up to `limit` records and DHCP settings that refer to the address. */

@@ -88,8 +88,7 @@ function suppose(
   const { address } = step
   if (!canProbe && mustBeProbed(memory, exchange, address))
     return { verdict: { reason: 'unsure' }, isProbedFirst: false }
-  const usualReason = isFree(exchange, address) ? 'free' : 'former-address'
-  const reason = step.isLastResort ? 'referenced' : usualReason
+  const reason = isFree(exchange, address) ? 'free' : 'former-address'
   return suppose(memory, exchange, {
     tried: [...probed.tried, address],
     passed: { address, reason },

@@ -15,10 +15,6 @@ const table = {
   free: { sentence: 'The address was free.' },
   probed: { sentence: 'The address was free, and no other device answered a probe of it.' },
   unprobed: { sentence: 'The address was free, but could not be probed.' },
-  referenced: {
-    sentence:
-      'Warning: a DNS record or DHCP setting refers to the address, but no other address is available for this client. Use ipam who to see what refers to it.',
-  },
   'still-used': { sentence: 'The client uses the address, whatever the backup or a scan said.' },
   informed: { sentence: 'The client asked only for settings.' },
   // NAKs
@@ -77,6 +73,11 @@ const table = {
   'all-in-use': {
     sentence:
       'Devices answered at the free addresses that were probed. If a router or firewall answers for them, use ipam dhcp set --no-ping-check, and after a restore ipam dhcp resume.',
+    drop: 'no-address',
+  },
+  'all-referenced': {
+    sentence:
+      'A DNS record, a DHCP setting or a recent scan shows that the remaining free addresses are in use. Use ipam who to see what refers to one, and delete stale records or enlarge the range.',
     drop: 'no-address',
   },
   'all-declined': {

@@ -1,13 +1,6 @@
 // Decides the reply to a DISCOVER, and the reason for it. It has no side effects, so the server and `ipam dhcp explain`
 // can share it.
-import {
-  type Allocation,
-  DEFAULT_VRF_ID,
-  dhcpOf,
-  equipmentOf,
-  hasMac,
-  isDhcpLease,
-} from '../../ledger/index.js'
+import { type Allocation, dhcpOf, equipmentOf, hasMac, isDhcpLease } from '../../ledger/index.js'
 import { type Reason, reasons } from '../diagnostics/reasons.js'
 import type { Probes } from '../probing/probes.js'
 import type { Declines } from './declines.js'
@@ -50,7 +43,7 @@ export type Answered =
 /** The verdict, or an action that the caller must perform before it calls `decideOffer` again. */
 export type Step =
   | Answered
-  | { readonly type: 'probe'; readonly address: number; readonly isLastResort: boolean }
+  | { readonly type: 'probe'; readonly address: number }
   | { readonly type: 'end-lease'; readonly lease: Allocation }
 
 export const NOT_PROBED: Probed = { tried: [], passed: null }
@@ -79,10 +72,10 @@ export function shouldTryNextScope({ reason }: Verdict): boolean {
   return drop === 'no-address' || drop === 'denied'
 }
 
-/** Whether a DNS record or DHCP setting refers to the address, and the client neither asks for it nor had it last. */
-function isLastResort(exchange: Exchange, address: number): boolean {
+/** Whether something such as a DNS record uses the address, and the client neither asks for it nor had it last. */
+function isUsedByOthers(exchange: Exchange, address: number): boolean {
   return (
-    exchange.reads.plan.isChosenLast(DEFAULT_VRF_ID, { family: 4, value: BigInt(address) }) &&
+    exchange.reads.plan.isInUse(exchange.network.id, BigInt(address)) &&
     address !== exchange.request.requested &&
     !isFormerAddress(exchange, address)
   )
@@ -164,8 +157,8 @@ function choosePreviousAddress(
       return offerNew(exchange, address, 'former-address')
     // Only a recent conflict rules the address out, because an older reply may have come from this client itself.
     if (probes.isJustFound(exchange, address)) continue
-    const isSpare = address === spares.of(exchange)
-    return { type: 'probe', address, isLastResort: isSpare && isLastResort(exchange, address) }
+    if (address === spares.of(exchange) && isUsedByOthers(exchange, address)) continue
+    return { type: 'probe', address }
   }
   return null
 }
@@ -209,20 +202,21 @@ function chooseFree(memory: Memory, exchange: Exchange, tried: readonly number[]
     key: client.key,
     requested,
     isBarred,
-    isLastResort: (address: number) => isLastResort(exchange, address),
+    isUsedByOthers: (address: number): boolean => {
+      const isUsed = isUsedByOthers(exchange, address)
+      if (isUsed) whyNone = 'all-referenced'
+      return isUsed
+    },
     declined,
     salt: (declined[0] ?? 0) + tried.length,
   }
   const address = offers.choose(exchange, wish, nowMs)
   if (address === null) return { type: 'none-left', verdict: { reason: whyNone } }
-  const isReferenced = isLastResort(exchange, address)
-  if (!isProbing) return offerNew(exchange, address, isReferenced ? 'referenced' : 'free')
+  if (!isProbing) return offerNew(exchange, address, 'free')
   // A returning client gets its former address without a probe, except in an unsure scope, where the ledger does not
   // know who had the address last.
   const isFormer = isSure && isFormerAddress(exchange, address)
-  return isFormer
-    ? offerNew(exchange, address, 'former-address')
-    : { type: 'probe', address, isLastResort: isReferenced }
+  return isFormer ? offerNew(exchange, address, 'former-address') : { type: 'probe', address }
 }
 
 function offerOwn(exchange: Exchange, own: Allocation): Step {

@@ -70,10 +70,7 @@ async function offerIn(parts: Parts, first: Exchange): Promise<Verdict> {
       if (isProbeRequired && result === 'impossible') return { reason: 'unsure' }
       if (isUnsureNow && result === 'busy') return { reason: 'probes-busy' }
       const isUnprobed = result === 'busy' || result === 'impossible'
-      const usualReason = isUnprobed ? 'unprobed' : 'probed'
-      const reason = step.isLastResort ? 'referenced' : usualReason
-      // `countVerdict` counts only the reason `unprobed`, which `referenced` replaces, so this case is counted here.
-      if (isUnprobed && step.isLastResort) probes.countUnprobed(exchange)
+      const reason = isUnprobed ? 'unprobed' : 'probed'
       // A synchronous result means that the ledger is unchanged. Skipping the second read matters during a flood.
       if (checked === result && result !== 'in-use')
         return countVerdict(parts, exchange, offerNew(exchange, address, reason))

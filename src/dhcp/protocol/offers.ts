@@ -10,8 +10,11 @@ const CANDIDATES_MAX = 1024
 /** Limits the query in `seenWith`, because scans may have seen one MAC at many addresses. */
 const SEEN_MAX = 64
 
-/** How many candidates are searched for a referenced address that the client had before. Each costs a query. */
+/** How many candidates are searched for a used address that the client had before. Each costs a query. */
 const FORMER_CANDIDATES_MAX = 16
+
+/** The same limit for the last search, after which the client would get no offer. */
+const LAST_CANDIDATES_MAX = 256
 
 type ScopeRange = AddressRange & { readonly id: number }
 
@@ -31,10 +34,8 @@ export type Wish = {
   readonly key: string
   readonly requested: number
   readonly isBarred: (address: number) => boolean
-  /**
-   * Whether a DNS record or DHCP setting refers to the address, and this client neither requests it nor had it last.
-   */
-  readonly isLastResort: (address: number) => boolean
+  /** Whether something such as a DNS record uses the address, and this client neither requests it nor had it last. */
+  readonly isUsedByOthers: (address: number) => boolean
   /** The addresses that the client has declined. Adjacent addresses are chosen only if nothing else is available. */
   readonly declined: readonly number[]
   /** A non-zero value changes the position at which the search starts. */
@@ -48,36 +49,38 @@ export class Offers {
   readonly #byAddress = new RecentMap<number, Offer>()
 
   /**
-   * Chooses the client's pending offer, or else the requested address, or else a new address. A referenced address
-   * comes after all others, even those on offer to other clients, so that a flood of DISCOVERs cannot force its use.
+   * Chooses the client's pending offer, or else the requested address, or else a new address that nothing uses.
    * @returns null if no address is available
    */
   choose(supply: Supply, wish: Wish, nowMs: number): number | null {
-    const { key, requested, isBarred, isLastResort, declined, salt } = wish
+    const { key, requested, isBarred, isUsedByOthers, declined, salt } = wish
     // Manually configured addresses tend to be consecutive, so the neighbours of a declined address are avoided.
     const isGood = (address: number): boolean =>
       this.isOpen(address, key, nowMs) && !declined.some(other => Math.abs(other - address) === 1)
     const wanted = [this.standing(supply, key, nowMs), requested].filter(
       address => isInRange(supply, address) && isGood(address) && isFree(supply, address),
     )
-    const isPreferred = (address: number): boolean => !isBarred(address) && !isLastResort(address)
-    const granted = wanted.find(isPreferred)
+    const isAllowed = (address: number): boolean => !isBarred(address) && !isUsedByOthers(address)
+    const granted = wanted.find(isAllowed)
     if (granted !== undefined) return granted
 
     const { reads, network } = supply
     const hash = hashOf(salt === 0 ? key : `${salt} ${key}`)
     const free = () => freeFrom(supply, hash, (_, from) => reads.freeRanges(network.id, from, 1))
     const usual = bestOf(free(), isBarred, isGood)
-    if (usual === null || !isLastResort(usual)) return usual
+    if (usual === null || !isUsedByOthers(usual)) return usual
 
     // A returning client's former address is at or shortly after the place that its hash gives.
-    for (const address of firstOf(free(), FORMER_CANDIDATES_MAX))
-      if (isGood(address) && isPreferred(address)) return address
-    const unreferenced = freeFrom(supply, hash, (id, from) =>
-      reads.plan.unreferencedInRange(id, from),
-    )
+    const firstAllowed = (limit: number): number | null => {
+      for (const address of firstOf(free(), limit))
+        if (isGood(address) && isAllowed(address)) return address
+      return null
+    }
+    const unused = freeFrom(supply, hash, (id, from) => reads.plan.unusedInRange(id, from))
     return (
-      bestOf(unreferenced, isBarred, isGood) ?? wanted.find(address => !isBarred(address)) ?? usual
+      firstAllowed(FORMER_CANDIDATES_MAX) ??
+      bestOf(unused, isBarred, isGood) ??
+      firstAllowed(LAST_CANDIDATES_MAX)
     )
   }
 

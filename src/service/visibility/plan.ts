@@ -87,6 +87,7 @@ export function scopedPlan(visibility: Visibility): PlanReads {
     offered: ifShown(visibility, plan.offered.bind(plan), []),
     nextFree: ifShown(visibility, plan.nextFree.bind(plan), []),
     setAside: ifShown(visibility, plan.setAside.bind(plan), []),
+    usedIn: ifShown(visibility, plan.usedIn.bind(plan), []),
     nextFreeBlocks: ifShown(visibility, plan.nextFreeBlocks.bind(plan), []),
     freeBlocks: ifShown(visibility, plan.freeBlocks.bind(plan), []),
     firstThingIn: (vrfId, cidr) => {
@@ -146,8 +147,8 @@ export function scopedPlan(visibility: Visibility): PlanReads {
     // Only the DHCP and DNS servers ask.
     claimsOfClient: closed(visibility),
     isServerOfHost: closed(visibility),
-    isChosenLast: closed(visibility),
-    unreferencedInRange: closed(visibility),
+    isInUse: closed(visibility),
+    unusedInRange: closed(visibility),
     isKnownMac: closed(visibility),
     hostsAt: closed(visibility),
     takenOver: closed(visibility),

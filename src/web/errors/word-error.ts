@@ -57,7 +57,15 @@ export function wordError(failure: Failure, texts: ErrorTexts, locale: string): 
   const shortage = fields.free_in_ranges ? 'ranges' : isFull ? 'full' : undefined
   const variant =
     shortage ?? fields.outcome ?? fields.obstacle ?? (fields.holder as Fields | undefined)?.kind
-  return fill(texts[`${key}.${variant}`] ?? texts[key ?? ''], values) ?? sentence
+  const text = fill(texts[`${key}.${variant}`] ?? texts[key ?? ''], values)
+  return text === undefined ? sentence : text + skippedText(fields, texts)
+}
+
+/** Follows every refusal that has run out of unused addresses. */
+function skippedText({ skipped }: Fields, texts: ErrorTexts): string {
+  if (!skipped) return ''
+  const count = Object.values(skipped).reduce((sum, one) => sum + BigInt(one), 0n)
+  return ` ${fill(texts['no-space.skipped'], { count: String(count) }) ?? ''}`
 }
 
 /** Words a sentence that is no refusal, such as a warning. @returns undefined if no text fits */

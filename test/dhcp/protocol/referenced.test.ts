@@ -1,4 +1,4 @@
-// Addresses that a DNS record or DHCP setting refers to are offered last.
+// Addresses that a DNS record or DHCP setting refers to are offered only to a client that had or requests them.
 import type { Test } from 'tap'
 import { explainOffer } from '../../../src/dhcp/diagnostics/explain.js'
 import type { Allocation, DhcpScope, Network } from '../../../src/ledger/index.js'
@@ -9,8 +9,8 @@ import { t } from '../../support/tap.js'
 import { openDesk, US } from '../desk.js'
 import { numberOf, textOf } from '../messages.js'
 
-async function start(t: Test, scope: Partial<DhcpScope> = {}, version?: number) {
-  const desk = await openDesk(t, scope, version)
+async function start(t: Test, scope: Partial<DhcpScope> = {}) {
+  const desk = await openDesk(t, scope)
   const { reads } = desk.gateway.store
   const zone = 'lab.example'
   desk.apply({ type: 'zone.create', name: zone, set: {} })
@@ -28,8 +28,8 @@ async function start(t: Test, scope: Partial<DhcpScope> = {}, version?: number) 
     const { address, reason } = explainOffer(supposed, state, desk.responder.memory)
     const ip = await desk.offer(client)
     t.same(
-      [address && textOf(address), reason === 'referenced'],
-      [ip, desk.reason() === 'referenced'],
+      [address ? textOf(address) : undefined, reason === 'all-referenced'],
+      [ip, desk.reason() === 'all-referenced'],
       'dhcp explain agrees',
     )
     return { ip, reason: desk.reason() }
@@ -38,18 +38,14 @@ async function start(t: Test, scope: Partial<DhcpScope> = {}, version?: number) 
 }
 
 for (const pingCheck of [true, false])
-  t.test(`a referenced address comes last, with a warning (ping check: ${pingCheck})`, async t => {
+  t.test(`a referenced address is never offered (ping check: ${pingCheck})`, async t => {
     const desk = await start(t, { pingCheck })
     desk.refer('10.1.0.101', '10.1.0.199')
     for (const client of [1, 2]) t.has(await desk.discover(client), { ip: '10.1.0.100' })
     await desk.take('10.1.0.100')
     t.same(desk.warnings, [])
-    for (const client of [2, 3]) {
-      const { ip = '', reason } = await desk.discover(client)
-      t.equal(reason, 'referenced')
-      t.same(await desk.discover(client), { ip, reason }, 'a retransmission gets the same offer')
-      t.has(await desk.take(ip, client), { type: 'ack' })
-    }
+    for (const client of [2, 3])
+      t.same(await desk.discover(client), { ip: undefined, reason: 'all-referenced' })
     t.equal(desk.warnings.length, 1, 'the log is rate-limited')
   })
 
@@ -76,33 +72,38 @@ t.test("a rule's later range comes first, but not a range that the client may no
   desk.refer('10.1.0.20')
   t.has(await desk.discover(1), { ip: '10.1.0.30' })
   await desk.take('10.1.0.30')
-  t.same(await desk.discover(2), { ip: '10.1.0.20', reason: 'referenced' })
+  t.same(await desk.discover(2), { ip: undefined, reason: 'all-referenced' })
 })
 
-t.test('references do not send a client to another scope of a shared network', async t => {
-  const desk = await start(t)
-  desk.addNetwork(2)
-  desk.setScope({ rangeIds: [desk.addRange(1, '10.1.0.20', '10.1.0.20')] })
-  const rangeIds = [desk.addRange(2, '10.2.0.20', '10.2.0.22')]
-  const dnsServers = ['10.1.0.20', '10.2.0.22']
-  desk.setScope({ rangeIds, dnsServers, sharesWireWith: ['10.1.0.0/24'] }, 2)
-  desk.refer('10.2.0.21')
-  for (const [index, ip] of ['10.1.0.20', '10.2.0.20', '10.2.0.21'].entries()) {
-    t.same(await desk.discover(index + 1), { ip, reason: index === 1 ? 'probed' : 'referenced' })
-    await desk.take(ip, index + 1)
-  }
-  t.equal(await desk.offer(4), undefined, "a scope's own server is never offered")
-  t.equal(desk.reason(), 'range-full')
-})
+t.test(
+  'another scope of a shared network serves a client that references leave without an address',
+  async t => {
+    const desk = await start(t)
+    desk.addNetwork(2)
+    desk.setScope({ rangeIds: [desk.addRange(1, '10.1.0.20', '10.1.0.20')] })
+    const rangeIds = [desk.addRange(2, '10.2.0.20', '10.2.0.22')]
+    const dnsServers = ['10.1.0.20', '10.2.0.22']
+    desk.setScope({ rangeIds, dnsServers, sharesWireWith: ['10.1.0.0/24'] }, 2)
+    desk.refer('10.2.0.21')
+    t.same(await desk.discover(1), { ip: '10.2.0.20', reason: 'probed' })
+    await desk.take('10.2.0.20')
+    t.equal(await desk.offer(2), undefined)
+  },
+)
 
-t.test('unreferenced addresses that cannot be used lock no client out', async t => {
-  const desk = await start(t)
-  desk.setScope({ rangeIds: [desk.addRange(1, US, '10.1.0.13')] })
-  desk.refer('10.1.0.13')
-  desk.prober.devices.set('10.1.0.12', null)
-  t.equal(await desk.offer(1), '10.1.0.13')
-  t.equal(desk.reason(), 'referenced')
-})
+t.test(
+  'a client gets its former address from a range in which every address is referenced',
+  async t => {
+    const desk = await start(t)
+    const hashed = numberOf((await desk.offer(1)) ?? '')
+    const ip = textOf(hashed + (hashed < numberOf('10.1.0.150') ? 50 : -50))
+    await desk.take(ip)
+    await desk.ask({ type: 'release', ciaddr: ip })
+    desk.refer('10.1.0.100', '10.1.0.199')
+    desk.gateway.timeMs += 60_000
+    t.same(await desk.discover(1), { ip, reason: 'former-address' })
+  },
+)
 
 t.test(
   'an unreferenced address is found behind more references than one search examines',
@@ -127,15 +128,7 @@ t.test('the preview of a cutover skips references in ranges that do not exist ye
   desk.refer('10.1.0.20', '10.1.0.21')
   const last = BigInt(numberOf('10.1.0.22'))
   const { plan } = supposedReads(desk.reads, {
-    runs: [{ id: 99, first: last - 2n, last } as Allocation],
+    runs: [{ id: 99, networkId: 1, first: last - 2n, last } as Allocation],
   })
-  t.same([...plan.unreferencedInRange(99)], [{ first: last, last }])
-})
-
-t.test('under command version 18, references change no offer', async t => {
-  const desk = await start(t, {}, 18)
-  const before = await desk.discover(1)
-  desk.refer(before.ip ?? '')
-  desk.gateway.timeMs += 60_000
-  t.same(await desk.discover(1), before)
+  t.same([...plan.unusedInRange(99)], [{ first: last, last }])
 })

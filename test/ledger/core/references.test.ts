@@ -120,10 +120,10 @@ t.test('every automatic choice avoids it, but an explicit request does not', asy
 })
 
 t.test('subnets and regions avoid it, as their previews say', async t => {
-  const world = prepared([record('low', 'A', '10.0.0.2'), record('far', 'A', '10.0.2.7')])
+  const world = prepared([record('low', 'A', '10.0.0.2'), record('far', 'A', '10.148.0.7')])
   const [preview] = world.ledger.plan.nextFreeBlocks(1, 9).filter(one => one.prefixLength <= 30)
   t.same([preview?.first, world.network(childNetwork(1, 30)).first], [0x0a000004n, 0x0a000004n])
-  t.equal(world.ledger.regions().nextRegion('India')?.first, 0x0a000300n)
+  t.equal(world.ledger.regions().nextRegion('India')?.first, 0x0a940100n)
 })
 
 t.test('if only referenced addresses are left, the refusal counts them', async t => {

@@ -1,5 +1,5 @@
 // What the DHCP server reads of the ledger, and the same as it would be after a take-over.
-import { type AddressRange, DEFAULT_VRF_ID, type TakenOver } from '../../../ledger/index.js'
+import type { AddressRange, TakenOver } from '../../../ledger/index.js'
 import type { PlanReads, Reads } from '../../../store/index.js'
 
 export type DhcpReads = Pick<
@@ -9,14 +9,14 @@ export type DhcpReads = Pick<
   readonly plan: Pick<
     PlanReads,
     | 'claimsOfClient'
-    | 'isChosenLast'
+    | 'isInUse'
     | 'isKnownMac'
     | 'isServerOfHost'
     | 'occupants'
     | 'promisesOf'
     | 'servingNetwork'
     | 'sightings'
-    | 'unreferencedInRange'
+    | 'unusedInRange'
     | 'useOf'
     | 'wireNaming'
     | 'wireOf'
@@ -56,10 +56,10 @@ export function supposedReads(
       wireNaming: address => plan.wireNaming(address),
       wireOf: id => plan.wireOf(id),
       isServerOfHost: (id, ip) => plan.isServerOfHost(id, ip),
-      isChosenLast: (vrfId, address) => plan.isChosenLast(vrfId, address),
-      unreferencedInRange: (id, from = 0n) => {
+      isInUse: (id, value) => plan.isInUse(id, value),
+      unusedInRange: (id, from = 0n) => {
         const run = runs.find(one => one.id === id)
-        return run ? unreferencedInRun(reads, run, from) : plan.unreferencedInRange(id, from)
+        return run ? unusedInRun(reads, run, from) : plan.unusedInRange(id, from)
       },
       promisesOf: (claim, nowMs) => plan.promisesOf(claim, nowMs),
       servingNetwork: id => plan.servingNetwork(id),
@@ -76,12 +76,11 @@ export function supposedReads(
 }
 
 /** A run becomes an empty range when it is taken over, so all of its addresses count as free. */
-function* unreferencedInRun(
+function* unusedInRun(
   { plan }: DhcpReads,
-  run: AddressRange,
+  run: AddressRange & { readonly networkId: number },
   from: bigint,
 ): Generator<AddressRange> {
   for (let value = from > run.first ? from : run.first; value <= run.last; value++)
-    if (!plan.isChosenLast(DEFAULT_VRF_ID, { family: 4, value }))
-      yield { first: value, last: value }
+    if (!plan.isInUse(run.networkId, value)) yield { first: value, last: value }
 }
