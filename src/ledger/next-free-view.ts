@@ -1,10 +1,13 @@
 // Queries about automatic allocation: which addresses it may choose, in which order, and what refers to an address.
 
+import { statusOf } from '../lib/index.js'
 import { choosableInNetwork, choosableInRange } from './core/choice/choosable.js'
+import { withheldFromPools } from './core/choice/exported-pools.js'
+import { onlyGroupsOthers } from './core/choice/grouping.js'
 import { inOrderOfChoice, unusedBlocksOf } from './core/choice/next-free.js'
 import { unusedOf } from './core/choice/unused.js'
-import { firstUseIn, usesIn } from './core/choice/uses.js'
-import { equipmentIn, momentOf, openStretches, passedOver } from './core/dhcp/passed-over.js'
+import { firstUseIn } from './core/choice/uses.js'
+import { momentOf, openStretches, passedOver } from './core/dhcp/passed-over.js'
 import { type Reference, referencesTo } from './core/references/lookup.js'
 import { RangeView } from './features/ranges/range-view.js'
 import type { Address } from './space/address/address-text.js'
@@ -65,12 +68,17 @@ export class NextFreeView extends RangeView {
     return firstUseIn(this.#moment(), area, { first: value, last: value }) !== null
   }
 
-  /** The addresses of a part of the network that automatic choice skips even if they are free, in address order. */
-  usedIn(networkId: number, part: AddressRange): Iterable<AddressRange> {
+  /** The addresses of a part of the network that another DHCP server must not lease, in address order. */
+  withheldFromPools(networkId: number, part: AddressRange): AddressRange[] {
     const node = this.state().space.node(networkId)
-    if (node === null) return []
-    const moment = this.#moment()
-    return usesIn(moment, { network: node.network, node, passed: equipmentIn(moment, node) }, part)
+    return node === null ? [] : [...withheldFromPools(this.#moment(), node, part)]
+  }
+
+  /** Whether the network is a container, or seems to exist only to group subnets or blocks. */
+  isGroup(networkId: number): boolean {
+    const node = this.state().space.node(networkId)
+    if (node === null) return false
+    return statusOf(node.network.tags) === 'container' || onlyGroupsOthers(node)
   }
 
   /** Up to `limit` records and DHCP settings that refer to the address. */

@@ -177,38 +177,52 @@ t.test('what a format cannot hold has a warning, in the file too', async t => {
   await testLoads(t, 'kea', [write('kea', entries).text, write('kea', []).text])
 })
 
-t.test("Kea's pools have no address that is taken here, whatever the filter", async t => {
-  const { harness, text } = await serverWith(t, [
-    { ...network, gateway: '10.0.0.22' },
-    { ...span('named-range', 20, 49), tags: ['lab'] },
-    host(25, 'with-mac'),
-    { ...host(27, 'without-mac'), mac: undefined },
-    span('range', 30, 33),
-    { entry: 'reservation', ...lan, address: '10.0.0.40' },
-    { ...span('range', 100, 120), tags: ['status=dhcp'] },
-    span('range', 130, 140),
-  ])
-  const ip = '10.0.0.45'
-  await harness.call('PATCH', '/api/v1/networks/net-1', { hold_hours: 1 })
-  const held = await harness.call('POST', '/api/v1/allocations', { network_id: 'net-1', ip })
-  await harness.call('POST', `/api/v1/allocations/${held.json.id}/release`)
-  const free = '20-21 23-24 26-26 28-29 34-39 41-44 46-49'
-  const poolsByFilter = {
-    '': `${free} 100-120`,
-    'tags=lab': free,
-    'network=10.0.0.0/26': free,
-    'entries=address': '',
-  }
-  for (const [filter, pools] of Object.entries(poolsByFilter)) {
-    const [subnet] = JSON.parse(await text(`format=kea&${filter}`)).Dhcp4.subnet4
-    const found = (subnet.pools ?? []).map(({ pool }: { pool: string }) => pool)
-    t.equal(found.join().replace(/10\.0\.0\.| /g, ''), pools.replaceAll(' ', ','), filter)
-    t.same(subnet['option-data'], [{ name: 'routers', data: '10.0.0.22' }])
-  }
-  const scope = { ...span('range', 1, 9), tags: ['status=dhcp'], gateway: '10.0.0.1' }
-  t.match(write('kea', [scope]).text, '"10.0.0.2 - 10.0.0.9"', 'nor the gateway inside a scope')
-  await testLoads(t, 'kea', [await text('format=kea')])
-})
+t.test(
+  "Kea's pools are the DHCP ranges without what is taken or used here, whatever the filter",
+  async t => {
+    const { harness, text } = await serverWith(t, [
+      { ...network, gateway: '10.0.0.22' },
+      { ...span('named-range', 20, 49), tags: ['lab', 'status=dhcp'] },
+      { ...span('named-range', 60, 62), name: 'printers' },
+      host(25, 'with-mac'),
+      { ...host(27, 'without-mac'), mac: undefined },
+      span('range', 30, 33),
+      { entry: 'reservation', ...lan, address: '10.0.0.40' },
+      { ...span('range', 100, 120), tags: ['status=dhcp'] },
+      span('range', 130, 140),
+    ])
+    const ip = '10.0.0.45'
+    await harness.call('PATCH', '/api/v1/networks/net-1', { hold_hours: 1 })
+    const held = await harness.call('POST', '/api/v1/allocations', { network_id: 'net-1', ip })
+    await harness.call('POST', `/api/v1/allocations/${held.json.id}/release`)
+    await harness.call('POST', '/api/v1/zones', { name: 'lab.example' })
+    for (const [name, type, data] of [
+      ['nas', 'A', '10.0.0.36'],
+      ['vip', 'A', '10.0.0.110'],
+      ['laptop', 'A', '10.0.0.48'],
+      ['laptop', 'DHCID', 'AAIBY2/AuCccgoJbsaxcQc9TUapptP69lOjxfNuVAA2kjEA='],
+    ])
+      t.has(await harness.call('POST', '/api/v1/zones/lab.example/records', { name, type, data }), {
+        status: 201,
+      })
+    const free = '20-21 23-24 26-26 28-29 34-35 37-39 41-44 46-49'
+    const poolsByFilter = {
+      '': `${free} 100-109 111-120`,
+      'tags=lab': free,
+      'network=10.0.0.0/26': free,
+      'entries=address': '',
+    }
+    for (const [filter, pools] of Object.entries(poolsByFilter)) {
+      const [subnet] = JSON.parse(await text(`format=kea&${filter}`)).Dhcp4.subnet4
+      const found = (subnet.pools ?? []).map(({ pool }: { pool: string }) => pool)
+      t.equal(found.join().replace(/10\.0\.0\.| /g, ''), pools.replaceAll(' ', ','), filter)
+      t.same(subnet['option-data'], [{ name: 'routers', data: '10.0.0.22' }])
+    }
+    const scope = { ...span('range', 1, 9), tags: ['status=dhcp'], gateway: '10.0.0.1' }
+    t.match(write('kea', [scope]).text, '"10.0.0.2 - 10.0.0.9"', 'nor the gateway inside a scope')
+    await testLoads(t, 'kea', [await text('format=kea')])
+  },
+)
 
 t.test("NetBox's files have the VLANs that prefixes name, and no formula", async t => {
   const pool = (name: string) => ({ entry: 'pool', pool: name, kind: 'vlan', administrator: name })

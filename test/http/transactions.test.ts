@@ -79,7 +79,7 @@ t.test('a network is created from a block that an earlier step allocated', async
     { cidr: '10.0.0.0/28' },
     { ip: '10.0.0.1' },
     { id: 'alloc-2', status: 'released' },
-    { cidr: '10.0.0.0/30' },
+    { cidr: '10.0.0.4/30' },
     { allocated_cidr: '10.0.0.16/28' },
     { name: 'inner', cidr: '10.0.0.16/28' },
   ])

@@ -1,5 +1,4 @@
 // Chooses the network by trying the plain command in each. Part of the slow reference model.
-import { isDeepStrictEqual } from 'node:util'
 import {
   type Command,
   DEFAULT_VRF_ID,
@@ -7,7 +6,6 @@ import {
   type Network,
   type NetworkChoice,
   type Result,
-  type Warning,
 } from '../../src/ledger/index.js'
 import { statusOf } from '../../src/lib/index.js'
 import { note } from './model-cases.js'
@@ -109,10 +107,6 @@ function openAmong(
     return !pool && !space.children(network).some(one => one.prefixLength < pointToPoint)
   })
   return lans.some(({ family }) => family === 4) ? lans.filter(({ family }) => family === 4) : lans
-}
-
-export function warnOnce({ warnings }: ModelClaims, warning: Warning): void {
-  if (!warnings.some(one => isDeepStrictEqual(one, warning))) warnings.push(warning)
 }
 
 /** The offered network that the holder named before, or else the nearest in which it finds an allocation. */

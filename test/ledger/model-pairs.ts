@@ -1,4 +1,5 @@
 // Chooses the networks of a dual-stack host by comparing every pair. Part of the slow reference model.
+
 import { isDeepStrictEqual } from 'node:util'
 import {
   type Command,
@@ -9,9 +10,10 @@ import {
 } from '../../src/ledger/index.js'
 import { slugOf } from '../../src/lib/index.js'
 import { note } from './model-cases.js'
-import { usableNetworks, warnOnce } from './model-choice.js'
+import { usableNetworks } from './model-choice.js'
 import type { ModelClaims } from './model-claims.js'
 import type { ModelNumbers } from './model-numbers.js'
+import { refuse } from './model-refused.js'
 import { inheritedLabel } from './slow-choice.js'
 
 type Step = Command<'allocation.create'>
@@ -30,7 +32,7 @@ export class ModelPairs {
     if (step.type !== 'allocation.create') return this.decidePlain(step)
     if (this.#pending !== null) {
       const second = this.#allocate(step, this.#pending.network)
-      this.#warn([this.#pending.first, second])
+      this.#checkOneLink([this.#pending.first, second])
       this.#pending = null
       return second
     }
@@ -40,7 +42,8 @@ export class ModelPairs {
       partners.map(other => [one, other] as const),
     )
     const pair =
-      pairs.find(one => this.#shareVlan(...one)) ?? pairs.find(one => this.#shareSite(...one))
+      pairs.find(one => this.#shareVlan(...one)) ??
+      pairs.find(one => one.every(({ subnet }) => !subnet?.vlanId) && this.#shareSite(...one))
     if (pair !== undefined && pair !== pairs[0]) note('a dual-stack host kept together')
     this.#pending = { first: this.#allocate(step, pair?.[0]), network: pair?.[1] }
     return this.#pending.first
@@ -52,7 +55,7 @@ export class ModelPairs {
     return this.decidePlain({ ...plain, networkId: network.id })
   }
 
-  #warn(results: readonly Result[]): void {
+  #checkOneLink(results: readonly Result[]): void {
     const answers = results.filter(result => result.type === 'allocation')
     const [one, other] = answers.map(({ allocation }) =>
       this.claims.findNetwork(allocation.networkId),
@@ -60,7 +63,7 @@ export class ModelPairs {
     if (!one || !other || answers.every(({ repeated }) => repeated)) return
     const hasNoVlans = !one.subnet?.vlanId && !other.subnet?.vlanId
     if (this.#shareVlan(one, other) || (hasNoVlans && this.#shareSite(one, other))) return
-    warnOnce(this.claims, {
+    refuse({
       code: 'dual-stack-split',
       cidr: formatCidr(one),
       other: formatCidr(other),

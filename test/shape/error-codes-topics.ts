@@ -132,7 +132,8 @@ export const topics: readonly Topic[] = [
       'site-defined-twice':
         'Several spellings of the site have a tag definition. Delete all but one.',
       'site-changing': 'Objects kept joining the site while it was being renamed. Try again.',
-      'network-ambiguous': 'Several VRFs have a network with this CIDR. Add `?vrf=NAME`.',
+      'network-ambiguous':
+        'Several VRFs have a network with this CIDR, or [the address may belong to another VRF](allocation.md#which-network-is-chosen). Name the VRF.',
     },
   },
   {

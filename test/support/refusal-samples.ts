@@ -283,6 +283,7 @@ export const refusalSamples: {
   'too-many-holders': { code: 'too-many-holders', ip: '10.0.0.5', max: 64 },
   'no-network-matches': { code: 'no-network-matches', passedOver: 0 },
   'networks-full': { code: 'networks-full', networks: 3, wanted: '1' },
+  'dual-stack-split': { code: 'dual-stack-split', cidr: '10.0.0.0/24', other: '2001:db8::/64' },
   'too-many-networks': { code: 'too-many-networks', max: 1024 },
   'range-full': { code: 'range-full', rangeId: 7, range: '10.0.0.20-10.0.0.49', name: 'printers' },
   'run-is-open': {

@@ -53,9 +53,8 @@ class KeaWriter implements Writer {
 
   #textOf(entry: Entry): string {
     const [isRange, hasScope] = [entry.entry === 'named-range', entry.dhcp_settings !== undefined]
-    const isPool = hasScope
-      ? isRange && entry.dhcp
-      : isRange || (entry.entry === 'range' && hasDhcpTag(entry))
+    const isSpan = isRange || entry.entry === 'range'
+    const isPool = hasScope ? isRange && entry.dhcp : isSpan && hasDhcpTag(entry)
     const isNetwork = entry.entry === 'network'
     if (!isPool && !(isNetwork ? hasScope || entry.gateway : isStatic(entry))) return ''
     const subject = isNetwork ? String(entry.network) : addressesText(entry)

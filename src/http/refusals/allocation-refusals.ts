@@ -91,6 +91,13 @@ export const allocationRefusals = {
     chinese: '符合条件的网段均已无可用空间',
     fields: ({ networks, wanted }) => ({ networks, wanted }),
   },
+  'dual-stack-split': {
+    status: 409,
+    english: ({ cidr, other }) =>
+      `No pair of networks with free space was found on one link: ${cidr} and ${other} do not share a VLAN or, without VLANs, a site. Give the two networks of a link the same VLAN, narrow the filter, or name both networks.`,
+    chinese: '未找到位于同一链路且有可用空间的 IPv4 和 IPv6 网段',
+    fields: ({ other }) => ({ other }),
+  },
   'too-many-networks': {
     status: 400,
     english: ({ max }) =>

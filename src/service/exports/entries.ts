@@ -20,18 +20,15 @@ import {
   type AddressRange,
   dhcpOf,
   formatCidr,
-  isDhcpLease,
-  isImportedLease,
   isTtlCapped,
   isUnheld,
   type Network,
   type NumberKind,
   networkRange,
   rangeContains,
-  usableRange,
   type Vrf,
 } from '../../ledger/index.js'
-import { type Reads, rangeOfOccupant } from '../../store/index.js'
+import type { Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { occupantPages } from '../addresses/addresses.js'
 import { allPages } from '../all-pages.js'
@@ -39,6 +36,7 @@ import { TimeSlicer } from '../time-slicer.js'
 import { HostMacs } from './host-macs.js'
 import { ExportNarrowing } from './narrowing.js'
 import { natInsideOf } from './nat.js'
+import { isImportedScope, poolsOfRange, poolsOfRun } from './pools.js'
 import { contains, type ExportSelection, overlaps } from './selection.js'
 import { publishedEntries, zoneEntries } from './zones.js'
 
@@ -153,33 +151,9 @@ function* namedRanges(
     if (!rangeContains(within, range) || !filter.other(entry, network.id)) yield null
     else if (!handsOutAddresses || network.isOutside || network.family !== 4) yield entry
     else
-      for (const stretch of dynamicStretches(reads, network, range))
+      for (const stretch of poolsOfRange(reads, network, range))
         yield stretch && { ...rangeEntry(vrf.name, networkCidr, { ...range, ...stretch }), dhcp }
   }
-}
-
-/** The usable addresses of the range that are free or leased. A scan sees the other server's clients, too. */
-function* dynamicStretches(
-  reads: Reads,
-  network: Network,
-  range: AddressRange,
-): Generator<AddressRange | null, void, void> {
-  const usable = usableRange(network)
-  let { first, last } = range
-  if (first < usable.first) first++
-  if (last > usable.last) last--
-  for (const page of occupantPages(reads, network.id, { first, last })) {
-    yield null
-    for (const occupant of page) {
-      const allocation = occupant.kind === 'allocation' ? occupant.allocation : null
-      if (allocation && (isDhcpLease(allocation) || isImportedLease(allocation))) continue
-      if (occupant.kind === 'reservation' && isUnheld(occupant.reservation)) continue
-      const taken = rangeOfOccupant(occupant)
-      if (taken.first > first) yield { first, last: taken.first - 1n }
-      if (taken.last >= first) first = taken.last + 1n
-    }
-  }
-  if (first <= last) yield { first, last }
 }
 
 function cidrTextOf(network: Network): string | undefined {
@@ -191,7 +165,7 @@ function* allocations(
   vrf: Vrf,
   network: Network,
   range: AddressRange,
-  { kinds, filter, servedZone }: ExportSelection,
+  { kinds, filter, servedZone, handsOutAddresses }: ExportSelection,
   hostMacs: HostMacs | undefined,
 ): Generator<Entry | null, void, void> {
   if (!allocationKinds.some(kind => kinds.has(kind))) return
@@ -207,8 +181,10 @@ function* allocations(
       const isCapped = isTtlCapped(allocation, reads.zones())
       const entry = claimEntry(vrf.name, networkCidr, allocation, inside, isCapped)
       if (!kinds.has(entry.entry)) continue
+      if (handsOutAddresses && isImportedScope(allocation))
+        yield* poolsOfRun(reads, network, allocation, entry)
       // Looking up a common host name reads many rows, so the scan may pause after each one.
-      if (hostMacs !== undefined) yield* [hostMacs.addTo(entry, allocation), null]
+      else if (hostMacs !== undefined) yield* [hostMacs.addTo(entry, allocation), null]
       else if (servedZone === null) yield entry
       else yield* publishedEntries(reads, servedZone, allocation)
     }

@@ -87,7 +87,8 @@ export function scopedPlan(visibility: Visibility): PlanReads {
     offered: ifShown(visibility, plan.offered.bind(plan), []),
     nextFree: ifShown(visibility, plan.nextFree.bind(plan), []),
     setAside: ifShown(visibility, plan.setAside.bind(plan), []),
-    usedIn: ifShown(visibility, plan.usedIn.bind(plan), []),
+    withheldFromPools: ifShown(visibility, plan.withheldFromPools.bind(plan), []),
+    isGroup: ifShown(visibility, plan.isGroup.bind(plan), false),
     nextFreeBlocks: ifShown(visibility, plan.nextFreeBlocks.bind(plan), []),
     freeBlocks: ifShown(visibility, plan.freeBlocks.bind(plan), []),
     firstThingIn: (vrfId, cidr) => {

@@ -6,7 +6,7 @@ import { type SupposedClient, supposedReads } from '../../../src/service/index.j
 import { rule } from '../../ledger/dhcp-scopes.js'
 import { createSubnet } from '../../store/sample-commands.js'
 import { t } from '../../support/tap.js'
-import { openDesk, US } from '../desk.js'
+import { openDesk } from '../desk.js'
 import { numberOf, textOf } from '../messages.js'
 
 async function start(t: Test, scope: Partial<DhcpScope> = {}) {

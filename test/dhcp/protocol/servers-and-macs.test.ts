@@ -45,7 +45,7 @@ t.test('in an unsure scope, whoever renews a server keeps it', async t => {
   t.equal(await server.renew(), 'ack')
 })
 
-t.test("next free passes over nodes and servers, and a node's address warns anywhere", async t => {
+t.test("next free passes over nodes and servers, and a named address of a node warns anywhere", async t => {
   const site = await open(t)
   const wires = { wires: [], relays: [], canProbe: true, allAnswer: [] }
   site.apply({
@@ -62,7 +62,8 @@ t.test("next free passes over nodes and servers, and a node's address warns anyw
     [6, 4, 12, 101],
   )
   site.apply(network('10.2.0.0/24'))
-  for (const command of [allocate(1, { ip: ip(2) }), allocate(2)])
+  t.has(site.apply(allocate(2)), { result: { allocation: { first: 0x0a020002n } } })
+  for (const command of [allocate(1, { ip: ip(2) }), allocate(2, { ip: '10.2.0.1' })])
     t.match(site.apply(command), { warnings: [{ code: 'address-of-node', node: 1 }] })
 })
 

@@ -147,6 +147,32 @@ t.test('a request that contradicts itself names the field', async t => {
   t.has(await json('POST /networks', { parents: ['net-1'] }), { code: 400, field: 'prefix_length' })
 })
 
+t.test('an address in a container needs a VRF if another VRF has a subnet for it', async t => {
+  const { api, json, take } = await berlin(t)
+  await api('POST /vrfs', { name: 'lab' })
+  for (const cidr of ['10.1.50.0/24', '10.2.0.0/25'])
+    await api('POST /networks', { vrf: 'lab', cidr })
+  const ip = '10.1.50.1'
+  const steps = [{ allocate: { ip } }]
+  const refusal = { reason: 'network-ambiguous', vrfs: ['default', 'lab'] }
+  t.has(await json('POST /allocations', { ip }), refusal)
+  t.has(await json('POST /allocations/bulk', { steps }), refusal)
+  t.has(await json('POST /transactions', { steps }), refusal)
+  t.has(await json('POST /reservations', { cidr: ip }), refusal)
+  t.equal(await take({ ip, vrf: 'default' }), ip)
+  for (const other of ['10.1.60.1', '10.2.0.1']) t.equal(await take({ ip: other }), other)
+})
+
+t.test('a refusal says why free addresses were skipped', async t => {
+  const { api, json } = await berlin(t)
+  await api('POST /zones', { name: 'lab.example' })
+  await api('POST /zones/lab.example/records', { name: 'nas', type: 'A', data: '10.1.2.1' })
+  t.match(await json('POST /allocations', { network_id: 'net-3', count: 2 }), {
+    error: /were skipped: 1 referenced by a DNS record or DHCP setting\. To use one anyway/,
+    skipped: { referenced: '1' },
+  })
+})
+
 t.test('a named network allocates whatever its status, and warns', async t => {
   const { gateway, json } = await berlin(t)
   const warningsIn = async (network_id: string, fields = {}) =>

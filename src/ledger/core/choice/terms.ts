@@ -55,4 +55,5 @@ export type ChoiceRefusal =
       readonly wanted: string
       readonly skipped?: Skipped
     }
+  | { readonly code: 'dual-stack-split'; readonly cidr: string; readonly other: string }
   | { readonly code: 'too-many-networks'; readonly max: number }

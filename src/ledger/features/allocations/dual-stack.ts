@@ -6,9 +6,9 @@ import { ANY_NETWORK, type NetworkChoice, type NetworkFilter } from '../../core/
 import { allocationWish } from '../../core/claims/allocation-creation.js'
 import { warnOnce } from '../../core/claims/allocation-warnings.js'
 import type { CommandContext } from '../../core/command-context.js'
-import type { Decision } from '../../core/decision.js'
+import { type Decision, type Refused, refuse } from '../../core/decision.js'
 import type { Result } from '../../core/outcomes.js'
-import { DUAL_STACK_VERSION } from '../../declarations/command-versions.js'
+import { DUAL_STACK_VERSION, UNUSED_CHOICE_VERSION } from '../../declarations/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { shareSite, shareVlan } from '../networks/shared-link.js'
@@ -38,8 +38,8 @@ export function withDualStackPairs<Step extends TransactionStep>(
     if (!isFamilyStep(step)) return decideOne(step, results)
     if (results.length === secondIndex) {
       const decision = allocateIn(context, step, secondNode)
-      if (decision.ok) warnIfSplit(context, [...results.slice(-1), decision.result])
-      return decision
+      if (!decision.ok) return decision
+      return checkOneLink(context, [...results.slice(-1), decision.result]) ?? decision
     }
     const next = steps[results.length + 1]
     const startsPair = next !== undefined && isFamilyStep(next) && areOneHost(step, next)
@@ -76,15 +76,23 @@ function allocateIn(context: CommandContext, step: FamilyStep, node?: NetworkNod
   return decision
 }
 
-function warnIfSplit(context: CommandContext, results: readonly Result[]): void {
+/** The refusal rolls the transaction back. Before command version 21, a split host was only warned of. */
+function checkOneLink(context: CommandContext, results: readonly Result[]): Refused | null {
   const answers = results.filter(result => result.type === 'allocation')
-  if (answers.every(({ repeated }) => repeated)) return
+  if (answers.every(({ repeated }) => repeated)) return null
   const [one, other] = answers.map(
     ({ allocation }) => context.space.node(allocation.networkId)?.network,
   )
-  if (one === undefined || other === undefined) return
+  if (one === undefined || other === undefined) return null
   // In a plan that records no VLANs, only different sites show that the links differ.
   const share = one.subnet?.vlanId || other.subnet?.vlanId ? shareVlan : shareSite
-  if (!share(one, other, linkReadsOf(context)))
-    warnOnce(context, { code: 'dual-stack-split', cidr: formatCidr(one), other: formatCidr(other) })
+  if (share(one, other, linkReadsOf(context))) return null
+  const split = {
+    code: 'dual-stack-split',
+    cidr: formatCidr(one),
+    other: formatCidr(other),
+  } as const
+  if (context.version >= UNUSED_CHOICE_VERSION) return refuse(split)
+  warnOnce(context, split)
+  return null
 }

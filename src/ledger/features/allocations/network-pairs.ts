@@ -1,9 +1,12 @@
 // Chooses the two networks of a dual-stack host. Writes nothing.
+
 import { sees } from '../../core/access/touch.js'
 import type { Candidates } from '../../core/choice/first-with-room.js'
 import { labelGroupOf, wantedLabel } from '../../core/choice/wanted-label.js'
 import type { CommandContext } from '../../core/command-context.js'
+import type { Network } from '../../core/entities.js'
 import { trySpendReads } from '../../core/read-budget.js'
+import { UNUSED_CHOICE_VERSION } from '../../declarations/command-versions.js'
 import { labelValueOf } from '../../space/networks/labels.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { linkOf } from '../../space/networks/vlan-users.js'
@@ -38,11 +41,17 @@ export function choosePair(
     }
     return null
   }
+  // In a network with a VLAN, the site does not show that two addresses are on one link.
+  const mayPairBySite = ({ subnet }: Network): boolean =>
+    context.version < UNUSED_CHOICE_VERSION || !subnet?.vlanId
+  const shareSiteAlone: typeof shareSite = (one, other) =>
+    mayPairBySite(other) && shareSite(one, other, reads)
   let atOneSite: NetworkPair | null = null
   for (const node of first.nodes) {
     const onOneVlan = pairOf(node, vlanKeysOf(context, node), shareVlan)
     if (onOneVlan !== null) return onOneVlan
-    atOneSite ??= pairOf(node, [siteKeyOf(context, node)], shareSite)
+    if (mayPairBySite(node.network))
+      atOneSite ??= pairOf(node, [siteKeyOf(context, node)], shareSiteAlone)
   }
   return atOneSite
 }

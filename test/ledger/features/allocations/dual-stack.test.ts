@@ -67,8 +67,11 @@ t.test('a VLAN number counts within a site, and a VLAN record across sites', asy
     ['10.0.0.0/24', 'a', 30],
     ['fd00:1::/64', 'b', 30],
   ])
-  t.equal(choice(world), '1 2 dual-stack-split')
-  t.equal(choice(worldOf([['fd00:2::/64', 'a', 31]], world)), '1 3 dual-stack-split')
+  const split = { code: 'dual-stack-split', cidr: '10.0.0.0/24' }
+  t.has(world.refusal(dualStack()), { step: 1, refusal: { ...split, other: 'fd00:1::/64' } })
+  worldOf([['fd00:2::/64', 'a', 31]], world)
+  t.has(world.refusal(dualStack()), { step: 1, refusal: split })
+  t.equal(world.figures(1), '254 0 0 254')
   world.result(numberPool('v', { kind: 'vlan', format: null, administrator: null, rangeStart: 1 }))
   const vlanClaimId = world.number(number('v')).id
   for (const id of [1, 2]) world.result(updateSubnet(id, { vlanClaimId }))
@@ -99,7 +102,7 @@ t.test('a pair needs a grant for both networks', async t => {
 })
 
 t.test(
-  'the only pair among 500 sites is found, and an exhausted search still allocates',
+  'the only pair among 500 sites is found, and an exhausted search splits no host',
   async t => {
     const world = new World()
     for (let index = 0; index < 1500; index++) {
@@ -113,7 +116,8 @@ t.test(
       )
     }
     const steps = Array.from({ length: 20 }, () => dualStack().steps).flat()
-    t.match(choice(world, { type: 'transaction', steps }), /^999 3000 .* 1 2 dual-stack-split$/)
+    t.equal(choice(world), '999 3000')
+    t.has(world.refusal({ type: 'transaction', steps }), { refusal: { code: 'dual-stack-split' } })
   },
 )
 

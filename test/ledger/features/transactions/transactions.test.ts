@@ -134,7 +134,7 @@ t.test('each step sees the steps before it', async t => {
     world,
     transaction(
       releaseBlock('a', '10.0.0.0/17'),
-      block('a', 16),
+      block('a', 17),
       number('rt', '65000:5'),
       releaseNumber('rt', '65000:5'),
       number('rt', '65000:5'),
@@ -144,7 +144,8 @@ t.test('each step sees the steps before it', async t => {
     ),
   )
   t.equal(made.length, 8)
-  t.equal(world.poolFigures('a'), '65536 65536 0')
+  t.has(made[1], { allocation: { first: 0x0a008000n } }, 'not the block that was just freed')
+  t.equal(world.poolFigures('a'), '65536 32768 32768')
 })
 
 t.test('a refused step rolls back all earlier steps, of every kind', async t => {

@@ -32,6 +32,7 @@ import { listExpiringOrConflicting } from './allocation-selections.js'
 import { bulkCommand, presentBulk } from './allocation-steps.js'
 import { hostParameters, isSearch, listFound } from './found-allocations.js'
 import { allocationsAt } from './lookups.js'
+import { refuseAmbiguousAddresses, refuseAmbiguousSteps } from './omitted-vrf.js'
 import { submitForHosts } from './other-family.js'
 
 const tag = 'Allocations'
@@ -53,6 +54,7 @@ const createAllocation = defineRoute({
     201: { description: 'What was allocated.', schema: views.Allocation.schema },
   },
   handle: async (call, { body }) => {
+    if (body.ip !== undefined) await refuseAmbiguousAddresses(call, [body])
     // The type argument is `never` because only a transaction can refer to the result of an earlier step. The empty
     // string means that field names in error messages get no prefix.
     const { result, headers } = await submit(call, allocationCommand<never>(body, ''), body)
@@ -296,6 +298,7 @@ const bulk = defineRoute({
   handle: async (call, { body }) => {
     const command = bulkCommand(body, call.app.nowMs())
     await requireStepPermissions(call, command.steps)
+    await refuseAmbiguousSteps(call, body.steps)
     const { result, headers } = await submitForHosts(call, command, body)
     const onlyRepeats = result.type === 'transaction' && result.results.every(isRepeated)
     return { status: onlyRepeats ? 200 : 201, body: presentBulk(result, call.view.reads), headers }

@@ -13,6 +13,7 @@ import { PAGE_LIMIT_MAX } from '../../../options.js'
 import { notFound, requireId } from '../../../request/ids.js'
 import { ifMatchRevision, isNotModified } from '../../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../../route.js'
+import { refuseAmbiguousAddresses } from './omitted-vrf.js'
 import { cancelCommand, NewReservation, placeCommand } from './reservation-command.js'
 import { Reservation, ReservationPatch, reservationUpdateCommand } from './reservation-view.js'
 
@@ -59,6 +60,7 @@ const createReservation = defineRoute({
   example: { cidr: '172.20.0.0/22', reason: 'For the new building' },
   answers: { 201: { description: 'The reservation.', schema: Reservation.schema } },
   handle: async (call, { body }) => {
+    await refuseAmbiguousAddresses(call, [body])
     const { result, headers } = await submit(call, placeCommand(body), body)
     return reservationAnswer(call, expectResult(result, 'reservation').reservation, 201, headers)
   },

@@ -11,6 +11,7 @@ import { requireId } from '../../../request/ids.js'
 import { Block, IpPool } from '../../../resources/ip-pools.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { networkJson } from '../addresses/lookups.js'
+import { refuseAmbiguousSteps } from '../addresses/omitted-vrf.js'
 import { submitForHosts } from '../addresses/other-family.js'
 import { Range } from '../addresses/range-view.js'
 import { Reservation } from '../addresses/reservation-view.js'
@@ -85,6 +86,7 @@ async function submitSteps(
       if (readsState) await call.awaitLinearizableRead()
       const plan = new TransactionPlan(planSteps(steps, call.view.reads, call.app.nowMs()))
       await requireStepPermissions(call, plan.commands)
+      await refuseAmbiguousSteps(call, steps)
       if (part === 0) call.access.warn(await readDroppedLabels(call, mergedByNetwork(patches)))
       return { plan, part }
     },
