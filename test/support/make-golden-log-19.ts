@@ -59,6 +59,7 @@ import { troubles } from './golden-chapters/troubles.js'
 import { ttlRights } from './golden-chapters/ttl-rights.js'
 import { undoDependents } from './golden-chapters/undo-dependents.js'
 import { undoReservations } from './golden-chapters/undo-reservations.js'
+import { unusedChoice } from './golden-chapters/unused-choice.js'
 import { unusedNumbers } from './golden-chapters/unused-numbers.js'
 import { vlanDomains } from './golden-chapters/vlan-domains.js'
 import { vrfNumbers } from './golden-chapters/vrf-numbers.js'
@@ -117,11 +118,11 @@ function record(): readonly ApplyEntry[] {
   undoDependents(script)
   dnsUpdates(script, 19)
   sharedKeys(script)
-  references(script)
+  references(script, 21)
   deletions(script)
   hiddenParents(script, 19)
   settingsLeft(script)
-  dualStackHosts(script)
+  dualStackHosts(script, 21)
   nonVoters(script)
   restoredSites(script, 21)
   formerGateways(script)
@@ -134,7 +135,7 @@ function record(): readonly ApplyEntry[] {
   forcedDeletions(script)
   vrfNumbers(script)
   unusedNumbers(script)
-  referencedBlocks(script)
+  referencedBlocks(script, 21)
   fullOutsideRanges(script)
   largeChanges(script)
   webhookOptions(script, users)
@@ -145,6 +146,7 @@ function record(): readonly ApplyEntry[] {
   endings(script)
   expiryPauses(script)
   holderRequests(script)
+  unusedChoice(script)
   return script.entries
 }
 
