@@ -5,9 +5,9 @@ import { HOUR_MS, network, release } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
 
 export function holderRequests(script: GoldenScript): void {
-  const site = script.runAndGetId(network('100.92.0.0/16'))
+  const site = script.runAndGetId(network('100.119.0.0/16'))
   const lan = script.runAndGetId(takeNetwork('shop/lan', site, 24))
-  script.run(take('shop/web', lan, { ip: '100.92.0.200' }, { ttlMs: HOUR_MS }))
+  script.run(take('shop/web', lan, { ip: '100.119.0.200' }, { ttlMs: HOUR_MS }))
   script.run(take('shop/web', site))
   script.run(split(lan, 25))
   const read = script.entries.length
@@ -19,7 +19,7 @@ export function holderRequests(script: GoldenScript): void {
   script.run(takeNetwork('shop/lan', site, 24))
   script.run(take('shop/web', lan))
 
-  const vip = { ip: '100.92.9.9' }
+  const vip = { ip: '100.119.9.9' }
   const facts = { shared: true }
   const id = script.runAndGetId(take('vip/lease', site, vip, { facts, ttlMs: HOUR_MS }))
   script.run(take('vip/fixed', site, vip))
