@@ -68,7 +68,9 @@ export function heldPlace(draw: Draw) {
 
 /** A request of a holder that has an address, in a network that it named before or in any other. */
 function repeatOf(draw: Draw) {
-  const held = draw.pick(allHolders(draw.reads).filter(({ kind }) => kind === 'allocation'))
+  const all = allHolders(draw.reads).filter(({ kind }) => kind === 'allocation')
+  const displaced = all.filter(one => one.requestedIn?.some(id => id !== one.placeId))
+  const held = draw.pick(displaced) ?? draw.pick(all)
   if (held === undefined) return {}
   const networkId = draw.oneOf(held.requestedIn?.[0] ?? held.placeId, draw.network().id)
   const permanence = draw.chance(0.2) ? ({ ttlMs: null, permanent: true } as const) : {}

@@ -28,7 +28,7 @@ export class RequestJudge {
     if (step.version < HOLDER_REQUEST_VERSION || outcome.originalRevision !== step.revision) return
     const { command } = step
     const [held] = requestedBy(command, outcome.result)
-    const request = requestOf(command)
+    const request = requestOf(command, outcome.result)
     if (held !== undefined && request !== null) {
       const earlier = this.#answered.find(one => one.name === held.name && one.request === request)
       if (earlier === undefined) this.#checkNotAnothers(command, outcome.result, held)
@@ -75,10 +75,13 @@ export function requestedBy(command: Command, result: Result): Held[] {
 }
 
 /** null unless the request names its network, parent or pool. */
-function requestOf(command: Command): string | null {
+function requestOf(command: Command, result: Result): string | null {
   if ('among' in command) return null
   switch (command.type) {
     case 'allocation.create': {
+      // A holder that has just received one address, however it asked, gets that for the next free one of its network.
+      if (result.type === 'allocation' && !result.repeated && result.allocation.kind === 'address')
+        return JSON.stringify([result.allocation.networkId, { count: 1 }])
       const { networkId, place } = command
       return 'rangeId' in place || 'address' in place ? null : JSON.stringify([networkId, place])
     }
