@@ -149,7 +149,7 @@ export class ModelReshaping {
     const isFixed = parent?.pool || network.pool || network.region
     checkUnused(id, ...counts, isFixed ? undefined : parent)
     const kept = keptIn(space, network)
-    const heir = toParent && kept.length > 0 ? parent : undefined
+    const heir = toParent && (kept.length > 0 || gatewayOf(network) !== null) ? parent : undefined
     // Kept addresses never block a deletion: if the rest cannot be handed over, they go to the parent alone.
     const handedOver = heir && unlessRefused(() => this.handOver(network, heir))
     if (handedOver) return handedOver

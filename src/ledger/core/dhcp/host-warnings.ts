@@ -2,11 +2,13 @@
 // under them, and a refusal would then stop an undo, or the import of our own export.
 
 import { withHostSettings } from '../../../lib/index.js'
+import { STALE_VALUE_VERSION } from '../../declarations/command-versions.js'
 import { parseAddress } from '../../space/address/address-text.js'
 import type { AddressRange } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { knownPlaceOf, sees } from '../access/touch.js'
 import type { CommandContext } from '../command-context.js'
+import { invalid, type Refused } from '../decision.js'
 import type { Allocation, Network } from '../entities.js'
 import { claimText } from '../history/images.js'
 import { READS_MAX, readsSpent, spendReads } from '../read-budget.js'
@@ -32,12 +34,29 @@ export type HostWarning =
 export function warnOfHost(context: CommandContext, host: Allocation): void {
   const [node, settings] = [context.space.node(host.networkId), hostSettingsOf(host)]
   if (node === null || settings === null) return
-  const serving = servingNode(node)?.network
-  // A scope around the caller's network may be hidden from her.
-  const network = serving && sees(context, knownPlaceOf(serving)) ? serving : node.network
+  const network = linkOf(context, node)
   warnOfRouter(context, network, host)
   warnOfServers(context, network, host, [])
   warnOfSize(context, network, host)
+}
+
+/** Refuses to move a host to a network in which it could not reach the router of its own DHCP settings. */
+export function checkRouterReachable(
+  context: CommandContext,
+  node: NetworkNode,
+  host: Allocation,
+): Refused | null {
+  const router = hostSettingsOf(host)?.router
+  if (context.version < STALE_VALUE_VERSION || router === undefined) return null
+  if (checkRouter({ router }, linkOf(context, node)) === null) return null
+  const reason = `is the host's own DHCP setting, and lies outside its new network; change or remove it first`
+  return invalid('router', router, reason)
+}
+
+/** The network whose scope serves this one, unless that is hidden from the caller. */
+function linkOf(context: CommandContext, node: NetworkNode): Network {
+  const serving = servingNode(node)?.network
+  return serving && sees(context, knownPlaceOf(serving)) ? serving : node.network
 }
 
 /** For a scope that has changed. A network shrinks only while its scope is off, so switching on tells of that too. */

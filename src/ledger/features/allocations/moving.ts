@@ -30,6 +30,7 @@ import { promisesIn } from '../../core/dhcp/dhcp-guards.js'
 import { checkMayEndHold, holdThatYields } from '../../core/dhcp/held-addresses.js'
 import { macsOf } from '../../core/dhcp/host.js'
 import { checkArrivingHost } from '../../core/dhcp/host-guards.js'
+import { checkRouterReachable } from '../../core/dhcp/host-warnings.js'
 import { isDhcpLease } from '../../core/dhcp/leases.js'
 import { equipmentOf, servingNode } from '../../core/dhcp/served.js'
 import { nodesOnWire } from '../../core/dhcp/shared-wires.js'
@@ -93,6 +94,7 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
     checkMayDisplace(context, command, node, planned, chosen) ??
     checkArrival(context, node, planned) ??
     checkArrivingHost(context, node, planned, old) ??
+    (context.isUndo ? null : checkRouterReachable(context, node, planned)) ??
     decideArrival(context, planned, old)
   if (isFailure(publication)) return publication
 

@@ -9,7 +9,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import type { Refusal } from '../../core/outcomes.js'
-import { CARRY_VERSION } from '../../declarations/command-versions.js'
+import { CARRY_VERSION, FORMER_GATEWAY_VERSION } from '../../declarations/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { networkRange, rangeContains, usableRange } from '../../space/address/range.js'
@@ -41,8 +41,10 @@ export function prepareDeletion(
   if (node === null || context.version < CARRY_VERSION) return prepared
   const parent = seenParentOf(context, node)
   if (!isFailure(prepared)) {
-    // All its reservations could end with it. They go to the parent instead if they can.
-    if (!command.toParent || parent === null || node.reservations === 0) return prepared
+    // Its gateway and all its reservations could end with it. They go to the parent instead if they can.
+    const hasGateway = context.version >= FORMER_GATEWAY_VERSION && gatewayOf(node.network) !== null
+    const hasSomethingToPass = hasGateway || node.reservations > 0
+    if (!command.toParent || parent === null || !hasSomethingToPass) return prepared
     const handOver = prepareHandOver(context, node, parent)
     if (!isFailure(handOver)) return handOver
     return { ...prepared, write: () => passKeptOn(context, node, parent, prepared) }

@@ -241,7 +241,9 @@ t.test('a router that may be leased, or that lies outside, warns', async t => {
   world.result(allocate(1, { ip: '10.0.0.106' }))
   t.strictSame(router('10.0.0.106'), [])
   world.result(network('10.0.1.0/24'))
-  t.strictSame(warningsOf(world, moveHost(2, { networkId: 2 })), ['host-router-outside'])
+  t.match(world.refusal(moveHost(2, { networkId: 2 })), { field: 'router', value: '10.0.0.106' })
+  router('10.0.1.9')
+  t.strictSame(warningsOf(world, moveHost(2, { networkId: 2 })), [])
 })
 
 t.test('settings that do not fit warn, but tell nothing of a hidden scope', async t => {

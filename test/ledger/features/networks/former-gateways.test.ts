@@ -45,3 +45,10 @@ t.test('a merge keeps the address of the gateway that it drops', async t => {
   })
   t.equal(world.allocation(allocate(2)).first, FIRST + 1n)
 })
+
+t.test('an otherwise empty subnet hands its gateway over to a parent that has its own', async t => {
+  const world = routedWorld()
+  world.network(subnet('10.0.0.0/24', { gateway: '10.0.0.254' }))
+  world.result({ type: 'network.delete', id: 1, ifRevision: null, toParent: true })
+  t.equal(world.allocation(allocate(2)).first, FIRST + 1n)
+})
