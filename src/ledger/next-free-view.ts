@@ -6,7 +6,7 @@ import { withheldFromPools } from './core/choice/exported-pools.js'
 import { onlyGroupsOthers } from './core/choice/grouping.js'
 import { inOrderOfChoice, unusedBlocksOf } from './core/choice/next-free.js'
 import { unusedOf } from './core/choice/unused.js'
-import { firstUseIn } from './core/choice/uses.js'
+import { firstUseIn, unusedPartsOf } from './core/choice/uses.js'
 import { momentOf, openStretches, passedOver } from './core/dhcp/passed-over.js'
 import { type Reference, referencesTo } from './core/references/lookup.js'
 import { RangeView } from './features/ranges/range-view.js'
@@ -58,6 +58,13 @@ export class NextFreeView extends RangeView {
     const { first, last } = place.range
     const bounds = { first: from > first ? from : first, last }
     return unusedOf(moment, { ...choosableInRange(moment, place, []), bounds })
+  }
+
+  /** The addresses of a run that nothing would use if it were opened as a range, in address order. */
+  unusedInRun(networkId: number, run: AddressRange): Iterable<AddressRange> {
+    const node = this.state().space.node(networkId)
+    if (node === null) return [run]
+    return unusedPartsOf(this.#moment(), { network: node.network, node, passed: [] }, run)
   }
 
   /** Whether a record, a DHCP setting, a node or a recent sighting shows that an address of the network is in use. */

@@ -87,6 +87,7 @@ export function scopedPlan(visibility: Visibility): PlanReads {
     offered: ifShown(visibility, plan.offered.bind(plan), []),
     nextFree: ifShown(visibility, plan.nextFree.bind(plan), []),
     setAside: ifShown(visibility, plan.setAside.bind(plan), []),
+    unusedInRun: ifShown(visibility, plan.unusedInRun.bind(plan), []),
     withheldFromPools: ifShown(visibility, plan.withheldFromPools.bind(plan), []),
     isGroup: ifShown(visibility, plan.isGroup.bind(plan), false),
     nextFreeBlocks: ifShown(visibility, plan.nextFreeBlocks.bind(plan), []),

@@ -119,7 +119,9 @@ function listAddressesInRange(range: IpRange, limit: number, context: Context) {
   const { reads } = context
   const network = reads.network(range.networkId) as Network
   if (whyNoneIn(range, context) !== null || isInReservedRegion(network, context)) return []
-  const free = isRun(range) ? [range] : reads.plan.nextFreeInRange(range.id)
+  const free = isRun(range)
+    ? reads.plan.unusedInRun(network.id, range)
+    : reads.plan.nextFreeInRange(range.id)
   return addressesIn(free, { family: range.family, prefixLength: maskOf(range, context) }, limit)
 }
 

@@ -10,7 +10,14 @@ import type { Refusal } from '../outcomes.js'
 import { READS_MAX, readsSpent } from '../read-budget.js'
 import { type Choosable, unreferencedOf } from './choosable.js'
 import { totalOfSkipped } from './terms.js'
-import { type Area, countSkipped, firstUseIn, type PlaceChooser, usesIn } from './uses.js'
+import {
+  type Area,
+  countSkipped,
+  firstUseIn,
+  type PlaceChooser,
+  unusedPartsOf,
+  usesIn,
+} from './uses.js'
 
 /** The refusals that say that nothing is left. */
 type Shortage = Extract<Refusal, { code: 'no-space' | 'range-full' | 'country-exhausted' }>
@@ -43,14 +50,8 @@ export function chooseUnused<Found>(chooser: PlaceChooser, search: Search<Found>
 
 /** The choosable addresses that nothing uses, in address order. */
 export function* unusedOf(chooser: PlaceChooser, choosable: Choosable): Generator<AddressRange> {
-  for (const free of unreferencedOf(chooser, choosable)) {
-    let { first } = free
-    for (const use of usesIn(chooser, choosable, free)) {
-      if (use.first > first) yield { first, last: use.first - 1n }
-      first = use.last + 1n
-    }
-    if (first <= free.last) yield { first, last: free.last }
-  }
+  for (const free of unreferencedOf(chooser, choosable))
+    yield* unusedPartsOf(chooser, choosable, free)
 }
 
 /**

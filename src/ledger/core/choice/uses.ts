@@ -94,6 +94,20 @@ export function* usesIn(chooser: PlaceChooser, area: Area, range: AddressRange):
   }
 }
 
+/** The parts of the range between its uses, in address order. */
+export function* unusedPartsOf(
+  chooser: PlaceChooser,
+  area: Area,
+  range: AddressRange,
+): Generator<AddressRange> {
+  let { first } = range
+  for (const use of usesIn(chooser, area, range)) {
+    if (use.first > first) yield { first, last: use.first - 1n }
+    first = use.last + 1n
+  }
+  if (first <= range.last) yield { first, last: range.last }
+}
+
 /** Counts the used addresses among the free ones by their reason. @returns null if there are none */
 export function countSkipped(
   chooser: PlaceChooser,

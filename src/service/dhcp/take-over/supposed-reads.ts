@@ -17,6 +17,7 @@ export type DhcpReads = Pick<
     | 'servingNetwork'
     | 'sightings'
     | 'unusedInRange'
+    | 'unusedInRun'
     | 'useOf'
     | 'wireNaming'
     | 'wireOf'
@@ -59,8 +60,12 @@ export function supposedReads(
       isInUse: (id, value) => plan.isInUse(id, value),
       unusedInRange: (id, from = 0n) => {
         const run = runs.find(one => one.id === id)
-        return run ? unusedInRun(reads, run, from) : plan.unusedInRange(id, from)
+        if (run === undefined) return plan.unusedInRange(id, from)
+        // A run becomes an empty range when it is taken over, so all of its addresses count as free.
+        const first = from > run.first ? from : run.first
+        return plan.unusedInRun(run.networkId, { first, last: run.last })
       },
+      unusedInRun: (id, run) => plan.unusedInRun(id, run),
       promisesOf: (claim, nowMs) => plan.promisesOf(claim, nowMs),
       servingNetwork: id => plan.servingNetwork(id),
       range: id => runs.find(run => run.id === id) ?? plan.range(id),
@@ -73,14 +78,4 @@ export function supposedReads(
       },
     },
   }
-}
-
-/** A run becomes an empty range when it is taken over, so all of its addresses count as free. */
-function* unusedInRun(
-  { plan }: DhcpReads,
-  run: AddressRange & { readonly networkId: number },
-  from: bigint,
-): Generator<AddressRange> {
-  for (let value = from > run.first ? from : run.first; value <= run.last; value++)
-    if (!plan.isInUse(run.networkId, value)) yield { first: value, last: value }
 }
