@@ -60,7 +60,8 @@ t.test('a release is undone although the device has been seen since', async t =>
 })
 
 t.test('an export has the plan, and not what scans reserved', async t => {
-  const { harness } = await start(t, range(1, ip(10), ip(19)), seen(5, 15))
+  const pool = { ...range(1, ip(10), ip(19)), details: { tags: ['status=dhcp'] } }
+  const { harness } = await start(t, pool, seen(5, 15))
   const exported = async (format: string) =>
     (await fetch(`${harness.url}/api/v1/export?format=${format}`)).text()
   for (const format of ['json', 'csv']) t.notMatch(await exported(format), /10\.0\.0\.1?5/)
