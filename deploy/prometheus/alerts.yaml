@@ -160,6 +160,13 @@ groups:
         annotations:
           summary: No backup was taken for more than a day
           runbook: docs/operate/troubleshooting.md#other-alerts
+      - alert: IpamDataUnconfirmed
+        expr: ipam_data_unconfirmed{job="ipam"} == 1
+        for: 30m
+        labels: { severity: page }
+        annotations:
+          summary: Automatic allocation waits after a restore or a recovery; record what is missing, and run `ipam cluster confirm-data`
+          runbook: docs/operate/troubleshooting.md#other-alerts
       - alert: IpamEffectsOff
         expr: ipam_effects_off{job="ipam"} == 1
         for: 1d

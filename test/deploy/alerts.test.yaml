@@ -189,9 +189,18 @@ tests:
 
   - interval: 1m
     input_series:
+      - { series: 'ipam_data_unconfirmed{job="ipam", instance="a"}', values: "1x60 0x1540" }
       - { series: 'ipam_effects_off{job="ipam", instance="a"}', values: "1x1600" }
       - { series: 'ipam_mails_waiting{job="ipam", instance="a"}', values: "0x120 3x1480" }
     alert_rule_test:
+      - { eval_time: 20m, alertname: IpamDataUnconfirmed }
+      - eval_time: 40m
+        alertname: IpamDataUnconfirmed
+        exp_alerts:
+          - exp_labels: { severity: page, job: ipam, instance: a }
+            exp_annotations:
+              summary: "Automatic allocation waits after a restore or a recovery; record what is missing, and run `ipam cluster confirm-data`"
+              runbook: docs/operate/troubleshooting.md#other-alerts
       - { eval_time: 23h, alertname: IpamEffectsOff }
       - eval_time: 25h
         alertname: IpamEffectsOff

@@ -131,6 +131,7 @@ export async function rotateAndRestore(t: Test, operator: Operator): Promise<voi
   await operator.follow(blocks.stop)
   t.match(await operator.follow('--old-secret-file'), /sealed: +anew .*1 webhook secret/)
   await startRestoredCluster(operator)
+  await operator.run('admin cluster confirm-data')
   t.equal(await operator.allocate(), '10.0.0.2', 'the new release restores with a retired secret')
   const identities = await lab.shell('find ../volumes -name identity.json | wc -l')
   t.equal(Number(identities), 2 * SLOTS.length, 'the restore has kept the old data')

@@ -14,7 +14,7 @@ const patterns: readonly (readonly [need: Need, types: RegExp])[] = [
   ['cluster', /\.(bootstrap|tidy|review|advance|stop)$/],
   [
     'admin',
-    /^(backup|effects|clock|member|invitation|user|api-token|access-token|settings|country|team|grant|service-account)\./,
+    /^(backup|data|effects|clock|member|invitation|user|api-token|access-token|settings|country|team|grant|service-account)\./,
   ],
   ['read', /^(share|preferences|filter|notification|rule)\./],
   ['release', /\.(release|drop|cancel|dismiss|retire)$|^holder\./],

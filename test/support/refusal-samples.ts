@@ -178,6 +178,7 @@ export const refusalSamples: {
   'number-taken': { code: 'number-taken', pool: 'targets', value: '65000:1', holder: 'web' },
   'number-not-found': { code: 'number-not-found', pool: 'targets', value: '65000:1' },
   'member-exists': { code: 'member-exists', nodeId: 4, raftAddress: 'n4:5004' },
+  'data-unconfirmed': { code: 'data-unconfirmed' },
   'member-not-found': { code: 'member-not-found', nodeId: 4 },
   'member-id-used': { code: 'member-id-used', nodeId: 4 },
   'member-address-taken': { code: 'member-address-taken', raftAddress: 'n4:5004', nodeId: 4 },

@@ -54,7 +54,8 @@ t.test('a backup taken under load can be checked and restored', async t => {
 
   for (const daemon of daemons) await daemon.end('SIGTERM')
   const restoredDirectory = join(directory, 'restored-1')
-  const restored = await runIpam('restore', file, '--data-dir', restoredDirectory, '--node-id', '1')
+  const flags = ['--data-dir', restoredDirectory, '--node-id', '1', '--confirm-data']
+  const restored = await runIpam('restore', file, ...flags)
   t.match(restored, {
     code: 0,
     text: /every rule verified[\s\S]*ipam serve --node 1/,

@@ -179,6 +179,7 @@ async function restore(t: Test, backup: Backup): Promise<void> {
     await checkNothingLost(t, daemon.url, backup)
     urls.push(daemon.url)
   }
+  await write(site, '/api/v1/cluster/confirm-data', {})
   await write(site, '/api/v1/effects', { enabled: true })
   await checkImports(t, site, backup.older)
   t.equal(new Set(await stateHashes(urls)).size, 1, 'the nodes have the same state')

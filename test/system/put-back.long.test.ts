@@ -72,7 +72,14 @@ t.test('disks restored from different moments never make nodes serve conflicting
   })
 
   for (const daemon of [one, two]) await daemon.end('SIGTERM')
-  const recovered = await runIpam('cluster', 'recover', '--data-dir', dataDirectory, '--yes')
+  const recovered = await runIpam(
+    'cluster',
+    'recover',
+    '--data-dir',
+    dataDirectory,
+    '--yes',
+    '--confirm-data',
+  )
   t.equal(recovered.code, 0, recovered.text)
   newest.start()
   await newest.ready()

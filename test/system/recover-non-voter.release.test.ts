@@ -35,7 +35,14 @@ async function startSites(t: Test): Promise<Sites> {
 }
 
 function recover(node: Daemon, ...flags: string[]): ReturnType<typeof runIpam> {
-  return runIpam('cluster', 'recover', '--data-dir', dataDirectoryOf(node), ...flags)
+  return runIpam(
+    'cluster',
+    'recover',
+    '--data-dir',
+    dataDirectoryOf(node),
+    '--confirm-data',
+    ...flags,
+  )
 }
 
 function untilReadinessSays(node: Daemon, reason: RegExp): Promise<unknown> {
@@ -61,7 +68,7 @@ t.test('a non-voter is recovered, and another one does not let the lost voter re
   })
   const { code, text } = await recover(survivor, '--yes')
   t.equal(code, 1)
-  t.match(text, /acknowledged writes may be missing.*could be allocated again/)
+  t.match(text, /acknowledged writes may be missing.*Scan your networks/)
   t.match(text, /non-voting node 3 at \S+ still answers.*cannot form a quorum/)
   t.match(await recover(survivor, '--yes', '--force'), {
     code: 0,
@@ -95,6 +102,6 @@ t.test('a backup from a non-voter restores as a voter', async t => {
   await kill(voter, survivor, other)
   rmSync(dataDirectoryOf(survivor), { recursive: true })
   const flags = ['--data-dir', dataDirectoryOf(survivor), '--node-id', '2']
-  t.match(await runIpam('restore', backup, ...flags), { code: 0 })
+  t.match(await runIpam('restore', backup, '--confirm-data', ...flags), { code: 0 })
   await checkServesAsVoter(t, sites)
 })

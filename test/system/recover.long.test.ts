@@ -62,7 +62,7 @@ t.test('the last node of three is recovered, and a new node joins it', async t =
   const done = await runIpam('cluster', 'recover', '--data-dir', survivor.place, '--yes')
   t.match(done, {
     code: 0,
-    text: /is the only member of the new cluster.*cluster add ID.*\nKeep the lost machines off/,
+    text: /is the only member of the new cluster.*cluster add ID.*\nKeep the lost machines off.*\n.*ipam cluster confirm-data\nTokens/,
   })
   const again = await runIpam('cluster', 'recover', '--data-dir', survivor.place, '--yes')
   t.match(again, {
@@ -79,6 +79,9 @@ t.test('the last node of three is recovered, and a new node joins it', async t =
   daemon.start()
   await daemon.ready()
   await checkNothingLost(t, [daemon.url], acknowledged)
+  const early = { method: 'POST', body: { network_id: network.id } }
+  t.match(await call(daemon.url, '/api/v1/allocations', early), { status: 409 })
+  t.match(await runIpam('cluster', 'confirm-data', '--server', daemon.url), { code: 0 })
   const next = await allocate(daemon.url, { network_id: network.id })
   t.notOk(acknowledged.some(({ ip }) => ip === next.ip))
   // Unlike after a restore, the leader's jobs ("effects") stay on.

@@ -36,7 +36,7 @@ async function restore(): Promise<string> {
   await daemon.end('SIGTERM')
   const directory = dataDirectoryOf(daemon)
   rmSync(directory, { recursive: true })
-  const { text } = await runIpam('restore', file, '--data-dir', directory)
+  const { text } = await runIpam('restore', file, '--data-dir', directory, '--confirm-data')
   daemon.start()
   await daemon.ready()
   return text

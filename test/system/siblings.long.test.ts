@@ -28,7 +28,10 @@ async function lostCluster(t: Test) {
   const restore = async (node: Daemon): Promise<void> => {
     rmSync(dataDirectoryOf(node), { recursive: true })
     const flags = ['--data-dir', dataDirectoryOf(node), '--node-id', `${nodes.indexOf(node) + 1}`]
-    t.match(await runIpam('restore', backup, ...flags), { code: 0, text: /on one machine only/ })
+    t.match(await runIpam('restore', backup, '--confirm-data', ...flags), {
+      code: 0,
+      text: /on one machine only/,
+    })
   }
   return { nodes, request, restore }
 }
@@ -72,7 +75,7 @@ t.test('restored on every machine: one serves, and the others say how to join it
 t.test('recovered on every machine, and started at once', async t => {
   const { nodes, request } = await lostCluster(t)
   const recoveries = nodes.map(node =>
-    runIpam('cluster', 'recover', '--yes', '--data-dir', dataDirectoryOf(node)),
+    runIpam('cluster', 'recover', '--yes', '--confirm-data', '--data-dir', dataDirectoryOf(node)),
   )
   for (const recovery of await Promise.all(recoveries))
     t.match(recovery, { code: 0, text: /on one machine only/ })

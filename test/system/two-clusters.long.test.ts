@@ -55,7 +55,7 @@ t.test('lost nodes that come back after a recovery serve nothing, until it is li
   await kill(three)
   const onlyInOld = await allocate(one.url, request)
   await kill(one, two)
-  t.match(await offline('recover', three, '--yes', '--config', 'missing.yaml'), {
+  t.match(await offline('recover', three, '--yes', '--confirm-data', '--config', 'missing.yaml'), {
     code: 0,
     text: /warning: .*missing\.yaml.*recorded addresses/,
   })
@@ -105,7 +105,7 @@ t.test('neither a recovery by mistake nor a restore stops the old cluster', asyn
     code: 1,
     text: /node 1 at \S+ and node 2 at \S+ still answer, so nothing was changed.*--force/,
   })
-  t.match(await offline('recover', three, '--yes', '--force'), { code: 0 })
+  t.match(await offline('recover', three, '--yes', '--force', '--confirm-data'), { code: 0 })
   await start(three)
   await bothSidesSay(t, nodes, /was recovered from this one/)
   await until('node 1 has met it', async () =>
@@ -132,7 +132,7 @@ t.test('neither a recovery by mistake nor a restore stops the old cluster', asyn
   await kill(...nodes)
   rmSync(dataDirectoryOf(three), { recursive: true })
   const flags = ['--data-dir', dataDirectoryOf(three), '--node-id', '3']
-  t.match(await runIpam('restore', backup, ...flags), { code: 0 })
+  t.match(await runIpam('restore', backup, '--confirm-data', ...flags), { code: 0 })
   await start(three)
   // Without a write, the restored node would yield to the old cluster.
   await allocate(three.url, request)

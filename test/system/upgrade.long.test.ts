@@ -128,6 +128,7 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
     const lists = await readListsAfterRestore(there, backedUp.paths)
     t.same(differencesAfterRestore(backedUp.lists, lists), [], 'the same lists')
     t.same(historyDifferences(backedUp.history, await readHistory(there, LAST_OLD_CIDR)), [])
+    await write(there, '/api/v1/cluster/confirm-data', {})
     await write(there, '/api/v1/effects', { enabled: true })
     await checkImports(t, there, backedUp)
     await stopAndCheck(t, restored, backedUp)
@@ -230,7 +231,9 @@ t.test(
       await oldDaemon.end('SIGTERM')
       clock.shift(0)
       const restoredDirectory = join(directory, 'restored')
-      t.match(await runIpam('restore', file, '--data-dir', restoredDirectory), { code: 0 })
+      t.match(await runIpam('restore', file, '--data-dir', restoredDirectory, '--confirm-data'), {
+        code: 0,
+      })
       for (const daemon of [
         withCurrentVersion(oldDaemon),
         await standalone(directory, 'restored'),

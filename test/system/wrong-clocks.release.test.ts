@@ -101,7 +101,9 @@ t.test(
     t.match(await runIpam('backup', file, '--server', daemon.url), { code: 0 })
     const restored = await newDaemon(directory, 'restored')
     const dataDirectory = join(directory, 'restored')
-    t.match(await runIpam('restore', file, '--data-dir', dataDirectory), { code: 0 })
+    t.match(await runIpam('restore', file, '--data-dir', dataDirectory, '--confirm-data'), {
+      code: 0,
+    })
     killOnTeardown(t, [restored])
     restored.start()
     await restored.ready()
@@ -145,7 +147,10 @@ t.test('a recovered node detects the downtime since its cluster stopped', async 
   const short = await allocate(survivor.url, { network_id: id, ttl_hours: 5 })
   for (const daemon of daemons) await daemon.end('SIGTERM')
   const dataDirectory = dataDirectoryOf(survivor)
-  t.match(await runIpam('cluster', 'recover', '--data-dir', dataDirectory, '--yes'), { code: 0 })
+  t.match(
+    await runIpam('cluster', 'recover', '--data-dir', dataDirectory, '--yes', '--confirm-data'),
+    { code: 0 },
+  )
   clock.shift(10 * HOUR_MS)
   survivor.start()
   await survivor.ready()

@@ -11,6 +11,7 @@ import {
 import { MEMBERS_FILE, pathExists } from '../../lib/index.js'
 import type { RecoveryPlan } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
+import { accessNote, allocationNote, CONFIRM_DATA_OPTION } from './confirm-data.js'
 import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './data-directory.js'
 import { withServiceVariables } from './service-variables.js'
 import { longRuleNotes, unsureNote } from './unsure-note.js'
@@ -18,15 +19,18 @@ import { longRuleNotes, unsureNote } from './unsure-note.js'
 type RecoverOptions = DirectoryOptions & {
   readonly yes?: boolean
   readonly force?: boolean
+  readonly confirmData?: boolean
   readonly dryRun?: boolean
   readonly json?: boolean
 }
+
+const SINCE = "after this node's last entry"
 
 const KEEP_OFF =
   'Keep the lost machines off, and take them out of the balancer. They stop themselves only if they reach this node when they start; otherwise they can hand out the same addresses. Recover on one machine only.'
 
 const WRITES_MAY_BE_MISSING =
-  'Writes do not wait for a non-voting node, so recent acknowledged writes may be missing here, and their addresses could be allocated again. Scan your networks for addresses in use before you allocate any.'
+  'Writes do not wait for a non-voting node, so recent acknowledged writes may be missing here. Scan your networks for addresses in use before you confirm the data.'
 
 export function recoverCommand(io: ProcessIo): Command {
   const { stdout, stderr, environment } = io
@@ -37,6 +41,7 @@ export function recoverCommand(io: ProcessIo): Command {
     .option('--dry-run', 'only show what data this node has, to compare the surviving nodes')
     .option('--yes', 'recover; changes that only the other nodes had are lost')
     .option('--force', 'recover even if another node still responds, at the risk of split brain')
+    .option(...CONFIRM_DATA_OPTION)
     .option('--json', 'print the report as JSON')
     .action(async (options: RecoverOptions) => {
       const dataDir = dataDirectoryOf(options, environment)
@@ -54,19 +59,18 @@ export function recoverCommand(io: ProcessIo): Command {
       const canInvite = given['tls.ca_key'] !== undefined || pathExists(join(dataDir, MEMBERS_FILE))
       if (!options.yes)
         throw new CommandError('nothing was changed; to go ahead, pass --yes', exitCodes.usage)
-      const { nodeId, clusterUuid, index, notes, unsureScopeCount, longRules } =
-        await recoverDirectory(dataDir, { isForced: options.force === true }).catch(
-          (error: Error) => {
-            throw new CommandError(
-              `the recovery did not finish (${error.message}). Nothing is lost: correct that, and run the same command again`,
-              exitCodes.refused,
-            )
-          },
-        )
+      const choices = { isForced: options.force === true, isConfirmed: options.confirmData }
+      const { nodeId, clusterUuid, index, notes, isUnconfirmed, unsureScopeCount, longRules } =
+        await recoverDirectory(dataDir, choices).catch((error: Error) => {
+          throw new CommandError(
+            `the recovery did not finish (${error.message}). Nothing is lost: correct that, and run the same command again`,
+            exitCodes.refused,
+          )
+        })
       const text = `\nNode ${nodeId} is the only member of the new cluster ${clusterUuid}; its log begins at ${index}. Start it as usual; add others under new ids, with empty directories: ipam cluster ${canInvite ? 'invite --count 2' : 'add ID HOST:PORT'}`
       if (!options.json) stdout(`${text}\n`)
       const say = options.json ? stderr : stdout
-      say(`${KEEP_OFF}\n`)
+      say(`${KEEP_OFF}\n${allocationNote(!isUnconfirmed, SINCE)}\n${accessNote(SINCE)}\n`)
       for (const note of nonVoterNotes(plan)) say(`${note}\n`)
       if (unsureScopeCount > 0) say(`DHCP: ${unsureNote(unsureScopeCount)}\n`)
       for (const note of longRuleNotes(longRules, Date.now())) say(`${note}\n`)

@@ -4,6 +4,7 @@ import { Command } from 'commander'
 import { pathExists } from '../../lib/index.js'
 import type { RestoreResult } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
+import { accessNote, allocationNote, CONFIRM_DATA_OPTION } from './confirm-data.js'
 import {
   configuredNodeId,
   type DirectoryOptions,
@@ -20,8 +21,11 @@ type RestoreOptions = DirectoryOptions & {
   readonly nodeId?: number
   readonly oldSecretFile?: readonly string[]
   readonly setAside?: boolean
+  readonly confirmData?: boolean
   readonly json?: boolean
 }
+
+const SINCE = 'after the backup'
 
 export function restoreCommand(io: ProcessIo): Command {
   return withDirectoryOptions(new Command('restore'), 'directory to restore into')
@@ -40,6 +44,7 @@ export function restoreCommand(io: ProcessIo): Command {
       "file with a secret that encrypted values in the backup; they are re-encrypted with this node's secret (repeatable)",
       (file: string, earlier: readonly string[] = []) => [...earlier, file],
     )
+    .option(...CONFIRM_DATA_OPTION)
     .option('--json', 'print what was restored as JSON')
     .action(async (file: string, options: RestoreOptions) => {
       if (!pathExists(file)) throw new CommandError(`there is no file ${file}`, exitCodes.usage)
@@ -50,11 +55,19 @@ export function restoreCommand(io: ProcessIo): Command {
       const configFile = options.config ?? environment.IPAM_CONFIG
       const secrets = restoreSecretsOf(options.oldSecretFile ?? [], configFile, environment)
       const restore = options.setAside ? restoreOverData : restoreDirectory
-      const restored = await restore({ file, directory, nodeId, secrets })
+      const restored = await restore({
+        file,
+        directory,
+        nodeId,
+        secrets,
+        isConfirmed: options.confirmData,
+      })
       const text = options.json
         ? json(restored)
         : await describe(restored, directory, nodeId, configFile)
       io.stdout(`${text}\n`)
+      if (options.json)
+        io.stderr(`${allocationNote(!restored.isUnconfirmed, SINCE)}\n${accessNote(SINCE)}\n`)
     })
 }
 
@@ -66,6 +79,7 @@ function json({
   sealed,
   unsureScopeCount,
   setAside,
+  isUnconfirmed,
 }: RestoreResult): string {
   const { clusterId } = header
   const from = { cluster_uuid: header.clusterUuid, index: header.index, term: header.term }
@@ -73,6 +87,7 @@ function json({
   return JSON.stringify(
     {
       ...summary,
+      data_confirmed: !isUnconfirmed,
       from,
       verified: report.verified,
       notes: report.notes,
@@ -95,6 +110,7 @@ async function describe(
     unsureScopeCount,
     longRules,
     setAside,
+    isUnconfirmed,
   }: RestoreResult,
   dataDir: string,
   nodeId: number,
@@ -107,6 +123,8 @@ async function describe(
     `restored: ${networks} networks, ${allocations} allocations, ${liveClaims} of them live; every byte and every rule verified`,
     `backup:   index ${header.index} of cluster ${header.clusterUuid}, taken ${new Date(header.timeMs).toISOString()}`,
     `cluster:  ${clusterUuid}, a new one; node ${nodeId} is its only member, and its log begins at ${index}`,
+    `allocate: ${allocationNote(!isUnconfirmed, SINCE)}`,
+    `access:   ${accessNote(SINCE)}`,
     'effects:  off. No lease ends and no history is pruned until you say: ipam effects on',
     ...(unsureScopeCount === 0 ? [] : [`dhcp:     ${unsureNote(unsureScopeCount)}`]),
     ...longRuleNotes(longRules, Date.now()).map(note => `          ${note}`),

@@ -928,6 +928,11 @@ export type Paths = {
       answer: Api.Clock
     }
   }
+  '/api/v1/cluster/confirm-data': {
+    POST: {
+      answer: Api.Effects
+    }
+  }
   '/api/v1/cluster/invitations': {
     POST: {
       body?: Api.NewInvitations

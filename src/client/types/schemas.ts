@@ -273,6 +273,7 @@ export type Attention = {
     | 'clock'
     | 'disk'
     | 'certificate'
+    | 'data-unconfirmed'
     | 'effects-off'
     | 'rule-failed'
     | 'keys-dropped'
@@ -443,6 +444,7 @@ export type ChangeWebhookPatch = {
         | 'cluster_created'
         | 'cluster_restored'
         | 'cluster_recovered'
+        | 'cluster_confirmed'
         | 'effects.*'
         | 'effects_switched'
         | 'dhcp.*'
@@ -1379,6 +1381,7 @@ export type DryRun = {
 
 export type Effects = {
   readonly enabled: boolean
+  readonly data_confirmed: boolean
   readonly warnings?: ReadonlyArray<Warning> | undefined
 }
 
@@ -2625,6 +2628,7 @@ export type NewChangeWebhook = {
         | 'cluster_created'
         | 'cluster_restored'
         | 'cluster_recovered'
+        | 'cluster_confirmed'
         | 'effects.*'
         | 'effects_switched'
         | 'dhcp.*'

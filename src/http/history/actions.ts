@@ -41,6 +41,11 @@ export const actionNames: { readonly [Action in ChangeAction]: ActionNames } = {
     event: 'cluster_recovered',
     details: image => `Recovered cluster ${image.cluster_id} from one node`,
   },
+  'cluster.confirmed': {
+    office: 'UPDATE',
+    event: 'cluster_confirmed',
+    details: () => 'Confirmed the data after a restore or a recovery',
+  },
   // Effects are the leader's automatic jobs (expiry, pruning, mail, webhooks), which can be switched on or off.
   'effects.switched': {
     office: 'UPDATE',

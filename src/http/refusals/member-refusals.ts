@@ -9,6 +9,12 @@ export const memberRefusals = {
     english: ({ nodeId, raftAddress }) => `Node ${nodeId} is already a member, at ${raftAddress}.`,
     chinese: '节点已是集群成员',
   },
+  'data-unconfirmed': {
+    status: 409,
+    english: () =>
+      'The cluster was restored or recovered, so an address or number that appears to be free may be in use. Request a specific one, or ask an admin to record what is missing and then run: ipam cluster confirm-data',
+    chinese: '集群已还原或恢复，管理员执行 ipam cluster confirm-data 之前不会自动分配',
+  },
   'member-not-found': {
     status: 404,
     english: ({ nodeId }) => `Node ${nodeId} is not a member of the cluster.`,

@@ -207,6 +207,7 @@ export type Refusal =
   /** The number is not currently allocated from this pool. */
   | { readonly code: 'number-not-found'; readonly pool: string; readonly value: string }
   | { readonly code: 'member-exists'; readonly nodeId: number; readonly raftAddress: string }
+  | { readonly code: 'data-unconfirmed' }
   | { readonly code: 'member-not-found'; readonly nodeId: number }
   /** The id belonged to a removed node, and ids are never reused. */
   | { readonly code: 'member-id-used'; readonly nodeId: number }

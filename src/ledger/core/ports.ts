@@ -57,6 +57,8 @@ export type ClusterIdentity = {
    * Set to `off` after a restore: no lease expires, no history is pruned, and no mail or webhook is sent.
    */
   readonly effects?: 'off'
+  /** Set by a restore or a recovery: automatic choice waits until an admin has confirmed the data. */
+  readonly isUnconfirmed?: true
   /** The highest command version applied; absent = 1. Older releases cannot run on this state. */
   readonly commandVersion?: number
   /** An SMTP password set at or after this revision must only be sent over TLS. If absent, there is no restriction. */

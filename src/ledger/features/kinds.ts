@@ -191,6 +191,7 @@ export type ChangeAction =
   | 'cluster.restored'
   | 'cluster.recovered'
   /** The leader's background jobs were turned on or off. */
+  | 'cluster.confirmed'
   | 'effects.switched'
   /** An operator ended the time in which scopes are unsure. */
   | 'dhcp.resumed'

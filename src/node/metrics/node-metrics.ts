@@ -219,6 +219,12 @@ export function addNodeGauges(
   )
   addGauge(
     registry,
+    'ipam_data_unconfirmed',
+    '1 while automatic allocation waits for a confirmation, after a restore or a recovery',
+    () => (store.reads.cluster()?.isUnconfirmed ? 1 : 0),
+  )
+  addGauge(
+    registry,
     'ipam_effects_off',
     '1 while leases do not expire and history is not pruned, as after a restore',
     () => (store.reads.cluster()?.effects === 'off' ? 1 : 0),

@@ -32,6 +32,12 @@ import {
   Store,
 } from '../../store/index.js'
 
+type RecoveryOptions = {
+  readonly isForced?: boolean
+  /** Whether automatic choice may begin at once. */
+  readonly isConfirmed?: boolean | undefined
+}
+
 export type RecoveryResult = {
   readonly nodeId: number
   readonly clusterUuid: string
@@ -39,6 +45,7 @@ export type RecoveryResult = {
   readonly index: number
   /** Sentences that name the allocations whose VRF is not their network's. */
   readonly notes: readonly string[]
+  readonly isUnconfirmed: boolean
   readonly unsureScopeCount: number
   readonly longRules: readonly LongRule[]
 }
@@ -62,7 +69,7 @@ const BATCH_ENTRIES = 256
  */
 export async function recoverDirectory(
   path: string,
-  { isForced = false }: { readonly isForced?: boolean } = {},
+  { isForced = false, isConfirmed }: RecoveryOptions = {},
 ): Promise<RecoveryResult> {
   const directory = resolve(path)
   const lock = await DirectoryLock.take(directory)
@@ -79,7 +86,7 @@ export async function recoverDirectory(
       // Noted before the switch, as a run that is interrupted after it no longer finds the old members.
       marked = { ...marked, oldCluster: oldClusterOf(await requireState(directory), 'recovered') }
       await replaceIdentity(directory, marked)
-      await rewriteAsNewCluster(directory, { ...identity, clusterUuid }, logEnd)
+      await rewriteAsNewCluster(directory, { ...identity, clusterUuid }, logEnd, isConfirmed)
     }
     const { applied, cluster, databasePath } = await requireState(directory)
     const notes = readMisplacedNotes(databasePath)
@@ -93,7 +100,16 @@ export async function recoverDirectory(
     // Starts a new, empty Raft log at the state's index, and writes the final identity file.
     await createLogForNewCluster(directory, { ...finalIdentity, installing: null }, applied)
     const unsureScopeCount = cluster?.lostLeases?.scopes?.length ?? 0
-    return { nodeId, clusterUuid, index: applied.index, notes, unsureScopeCount, longRules }
+    const isUnconfirmed = cluster?.isUnconfirmed === true
+    return {
+      nodeId,
+      clusterUuid,
+      index: applied.index,
+      notes,
+      isUnconfirmed,
+      unsureScopeCount,
+      longRules,
+    }
   } finally {
     await lock.release()
   }
@@ -189,6 +205,7 @@ async function rewriteAsNewCluster(
   directory: string,
   { nodeId, dataUuid, clusterUuid }: DirectoryIdentity & { readonly clusterUuid: string },
   { appliedIndex, highestTerm }: LogEnd,
+  isConfirmed: boolean | undefined,
 ): Promise<void> {
   const { databasePath, cluster } = await requireState(directory)
   const copy = join(directory, 'recovering.db')
@@ -209,6 +226,7 @@ async function rewriteAsNewCluster(
     },
     removed: [...new Set([...(cluster?.removed ?? []), ...others])].sort((a, b) => a - b),
     effectsOff: false,
+    isConfirmed,
     termAbove: highestTerm,
   })
   const copiedIndex = logStart.index - REVISIONS_SKIPPED

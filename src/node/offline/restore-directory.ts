@@ -40,6 +40,8 @@ export type RestoreOptions = {
   readonly nodeId: number
   /** By default, there is only the directory's own secret. */
   readonly secrets?: RestoreSecrets
+  /** Whether automatic choice may begin at once. */
+  readonly isConfirmed?: boolean | undefined
 }
 
 export type RestoreResult = {
@@ -49,6 +51,7 @@ export type RestoreResult = {
   /** The log index at which the new cluster starts. */
   readonly index: number
   readonly sealed: SealedReport
+  readonly isUnconfirmed: boolean
   readonly unsureScopeCount: number
   readonly longRules: readonly LongRule[]
   /** Only from `restoreOverData`: the folder with the old data, or null if there was none. */
@@ -149,7 +152,7 @@ async function undoRestore(directory: string, hadSecret: boolean): Promise<boole
 
 async function restoreInto(
   directory: string,
-  { file, nodeId, secrets = NO_SECRETS }: RestoreOptions,
+  { file, nodeId, secrets = NO_SECRETS, isConfirmed }: RestoreOptions,
 ): Promise<RestoreResult> {
   await clear(directory)
   const marker = join(directory, RESTORING_FILE)
@@ -159,6 +162,7 @@ async function restoreInto(
   const { header, report, clusterUuid, identity, logPosition } = await restoreState(file, {
     path,
     nodeId,
+    isConfirmed,
   })
   const sealed = await settleSealedValues({ databasePath: path, directory }, secrets)
   // Make the state current, and start an empty Raft log at its index.
@@ -177,6 +181,7 @@ async function restoreInto(
     clusterUuid,
     index: logPosition.index,
     sealed,
+    isUnconfirmed: state?.cluster?.isUnconfirmed === true,
     unsureScopeCount,
     longRules,
   }
@@ -189,7 +194,11 @@ async function restoreInto(
  */
 export async function restoreState(
   file: string,
-  { path, nodeId }: { readonly path: string; readonly nodeId: number },
+  {
+    path,
+    nodeId,
+    isConfirmed,
+  }: Pick<RestoreOptions, 'nodeId' | 'isConfirmed'> & { readonly path: string },
 ): Promise<RestoredState> {
   const header = await extractBackup(file, path)
   const report = await checkExtracted(path, { skipHash: true })
@@ -213,6 +222,7 @@ export async function restoreState(
     removed: [],
     // Nothing expires and no mail or webhook is sent until the operator runs `ipam effects on`.
     effectsOff: true,
+    isConfirmed,
     // The new cluster's term must be higher than the backup's.
     termAbove: header.term,
   })

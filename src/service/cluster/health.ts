@@ -363,6 +363,13 @@ function keyTrouble({ leader, reports }: Examination): Attention[] {
 /** A command that once met a bug was refused, and needs no more care; what was set aside does. */
 function stateTrouble({ cluster, setAside }: Examination): Attention[] {
   const found: Attention[] = []
+  if (cluster?.isUnconfirmed)
+    found.push(
+      ofCluster(
+        'data-unconfirmed',
+        'Automatic allocation waits, because recent allocations may be missing after the restore or recovery. Record them, and then run: ipam cluster confirm-data',
+      ),
+    )
   if (cluster?.effects === 'off')
     found.push(
       ofCluster(

@@ -33,6 +33,8 @@ export type NewClusterOptions = {
   readonly removed: readonly number[]
   /** Start with expiry, pruning, mail and webhooks suspended. If false, the previous setting is kept. */
   readonly effectsOff: boolean
+  /** The admin has confirmed in advance that nothing is missing. By default, automatic choice waits. */
+  readonly isConfirmed?: boolean | undefined
   /** The new term will exceed both this and the state's term. */
   readonly termAbove: number
   /** The wall clock, in ms since 1970; only tests pass one. */
@@ -77,6 +79,7 @@ function rewriteState(db: Database, refounding: NewClusterOptions): SnapshotMark
     members: [member],
     ...(removed.length === 0 ? {} : { removed }),
     ...(effectsOff || effects === 'off' ? { effects: 'off' } : {}),
+    ...(refounding.isConfirmed ? {} : { isUnconfirmed: true }),
     ...(commandVersion === undefined ? {} : { commandVersion }),
     ...(mailTlsSince === undefined ? {} : { mailTlsSince }),
     // Entity UUIDs are derived from this namespace, so they stay the same.

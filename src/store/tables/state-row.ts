@@ -134,7 +134,7 @@ function clusterText(cluster: ClusterIdentity): string {
     ...omitUndefined({ lastFailure, setAside, unrecordedAcks, lostLeases }),
     ...omitUndefined({ longestLeaseMs: cluster.longestLeaseMs }),
     ...omitUndefined({ serialOffset: cluster.serialOffset, invitations: cluster.invitations }),
-    ...omitUndefined({ lastBackup: cluster.lastBackup }),
+    ...omitUndefined({ lastBackup: cluster.lastBackup, isUnconfirmed: cluster.isUnconfirmed }),
   })
 }
 

@@ -13,7 +13,7 @@ export function Attention({ status }: { readonly status: Status }): ReactNode {
     'removed',
     'rule-failed',
     'change-held',
-    ...(isAdmin ? ['effects-off'] : []),
+    ...(isAdmin ? ['data-unconfirmed', 'effects-off'] : []),
   ]
   const reason = isFromNonVoter(status) ? 'non-voter' : null
   const items = status.attention.filter(({ code }) => !saidElsewhere.includes(code))

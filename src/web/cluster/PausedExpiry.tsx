@@ -1,5 +1,5 @@
 // Lets an admin resume lease expiry. It is paused for all leases after a restore, and after an outage for those that
-// ran out while the cluster was down.
+// ran out while the cluster was down. Automatic allocation also waits for an admin after a restore or a recovery.
 
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
@@ -27,6 +27,11 @@ export function PausedExpiry(): ReactNode {
     await setEffectsEnabled(true)
     showNotice(t('expiryResumed'), () => setEffectsEnabled(false))
   }
+  const confirmData = async (): Promise<void> => {
+    await call({ method: 'POST', path: '/api/v1/cluster/confirm-data' })
+    await queryClient.invalidateQueries({ queryKey: effectsKey })
+    showNotice(t('dataConfirmed'))
+  }
   /** `keep` extends leases by the length of the outage; `count` counts the outage against them. */
   const resolveOutage = async (standstill: 'count' | 'keep'): Promise<void> => {
     await call({ method: 'POST', path: '/api/v1/cluster/clock', body: { standstill } })
@@ -35,6 +40,12 @@ export function PausedExpiry(): ReactNode {
   }
   return (
     <>
+      {effects?.data_confirmed === false && (
+        <section className="waits">
+          <p>{t('allocationWaits')}</p>
+          <ActionButton work={confirmData}>{t('confirmData')}</ActionButton>
+        </section>
+      )}
       {effects?.enabled === false && (
         <section className="waits">
           <p>{t('restoredExpiryPaused')}</p>

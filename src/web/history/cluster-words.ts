@@ -32,6 +32,7 @@ export function clusterWordsOf(entry: Entry): Partial<Words> {
   if (node) return { rest: t('saidForNode', { node: String(node) }) }
   if (replaces) return { rest: t('saidToReplace', { node: String(replaces) }) }
   if (asNonVoter) return { rest: t('saidForNonVoter') }
+  if (values.confirmed) return only(t('didConfirmData'))
   if (effects) return only(t(effects === 'on' ? 'didStartJobs' : 'didStopJobs'))
   if (values.kind) return only(t('didSetAside', { name: `${values.kind} ${values.id}` }))
   if (action !== 'SET_CLOCK') return {}

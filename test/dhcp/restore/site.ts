@@ -113,6 +113,7 @@ export class Site {
       member,
       removed: [],
       effectsOff,
+      isConfirmed: true,
       termAbove: 0,
       nowMs,
     })

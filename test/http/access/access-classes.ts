@@ -79,7 +79,7 @@ const closed: Classes = {
     { kind: 'closed', role: 'manager' },
   ),
   ...all(
-    `backup noteCheckedBackup switchEffects stateHash settleClock addNode removeNode replaceNode keepNode transferLeadership
+    `backup noteCheckedBackup switchEffects confirmData stateHash settleClock addNode removeNode replaceNode keepNode transferLeadership
     promoteNode demoteNode
     createInvitations listInvitations revokeInvitation
     ipamCreateCountry ipamUpdateCountry ipamDeleteCountry listUsers createUser readUser readUserPermissions

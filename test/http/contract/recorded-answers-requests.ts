@@ -84,6 +84,7 @@ async function askLaterRoutes(world: World): Promise<void> {
   await world.ask(`DELETE ${host}`)
   const pairs = [{ from: '198.19.0.0/24', to: '198.19.1.0/24' }]
   await world.ask('POST /api/v1/networks/copy', { pairs })
+  await world.ask('POST /api/v1/cluster/confirm-data')
   await make(`PATCH /api/v1/networks/${place.network_id}`, { site: 'jena' })
   await world.ask('POST /api/v1/sites/jena/rename', { name: 'Gera' })
   await make('POST /api/v1/networks', { cidr: '198.19.2.0/24', site: 'suhl' })

@@ -14,6 +14,7 @@ import type { Draw, Generators } from './draw.js'
 export const clusterGenerators = {
   genesis: draw => ({ clusterId: 7, clusterUuid: draw.uid(), members: [] }),
   'effects.switch': draw => ({ on: draw.chance(0.5) }),
+  'data.confirm': () => ({}),
   'clock.set': draw => ({
     // A correction mostly follows downtime, as that is where the two meet.
     ...(draw.chance(draw.reads.cluster()?.time?.waitingMs ? 0.15 : 0.6)

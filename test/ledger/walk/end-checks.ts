@@ -6,6 +6,7 @@ import { writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { writeBackup } from '../../../src/backup/index.js'
+import type { Command } from '../../../src/ledger/index.js'
 import { restoreDirectory } from '../../../src/node/offline/restore-directory.js'
 import {
   checkState,
@@ -16,6 +17,7 @@ import {
 
 import { openDatabase } from '../../../src/store/open.js'
 import { SqliteRows } from '../../../src/store/rows.js'
+import { allocate, block, childNetwork, number, World } from '../world.js'
 import { type Episode, requireClean } from './episode.js'
 import { differenceOf, loadLedger, memoryLines } from './memory.js'
 
@@ -33,6 +35,7 @@ export async function checkEnd(episode: Episode, throughFile: boolean): Promise<
     const path = throughFile ? await restoreFile(state, folder) : restoreState(state, folder)
     const difference = differenceOf(memoryLines(episode.ledger), linesAfterLoading(path))
     if (difference !== null) throw new Error(`memory differs from the rows: ${difference}`)
+    checkChoiceWaits(path)
   } finally {
     rmSync(folder, { recursive: true })
   }
@@ -83,6 +86,37 @@ function linesAfterLoading(path: string): string[] {
     if (rows.zones.all().some(zone => zone.changed !== appliedIndex || zone.floor !== appliedIndex))
       throw new Error('a restore left a zone its serial')
     return memoryLines(loadLedger(db, rows))
+  } finally {
+    db.close()
+  }
+}
+
+/** Nothing is chosen automatically in the restored state, until `data.confirm` is applied. */
+function checkChoiceWaits(path: string): void {
+  const db = openDatabase(path, { mode: 'write', cacheBytes: 1 << 20 })
+  try {
+    db.exec('BEGIN')
+    const rows = new SqliteRows(db)
+    const world = new World(false)
+    world.ledger = loadLedger(db, rows)
+    world.revision = rows.state.appliedIndex
+    world.timeMs = rows.state.appliedTimeMs
+    const choices: Command[] = [
+      ...rows.networks
+        .all()
+        .flatMap(({ id, prefixLength, pool }) => [
+          allocate(id),
+          childNetwork(id, prefixLength + 1),
+          ...(pool === null ? [] : [block(pool.name, prefixLength + 1)]),
+        ]),
+      ...rows.numberPools.all().map(({ name }) => number(name)),
+    ]
+    const early = choices.find(command => world.run(command).ok)
+    if (early) throw new Error(`${early.type} chose something before the data was confirmed`)
+    world.result({ type: 'data.confirm' })
+    for (const outcome of choices.map(command => world.run(command)))
+      if (!outcome.ok && outcome.refusal.code === 'data-unconfirmed')
+        throw new Error('automatic choice waits although the data was confirmed')
   } finally {
     db.close()
   }

@@ -7,6 +7,7 @@ import { meetings } from './meetings.js'
 const neverRefused: { readonly [Type in Command['type']]?: string } = {
   genesis: 'a second one does nothing',
   'effects.switch': 'refused only before the cluster is founded',
+  'data.confirm': 'it has no input',
   'login.fail': 'a failure is always counted',
   'access-token.revoke': 'refused only when 100,000 tokens are revoked',
   'signing-key.rotate': 'refused only at 16 keys',

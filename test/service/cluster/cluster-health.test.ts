@@ -95,6 +95,7 @@ t.test('each trouble is named once, with its node and its cure', async t => {
     ],
     [withFacts({ dnsWaiting: [['[fd00::9]:53', 'EADDRNOTAVAIL']] }), /ipv6.ip_nonlocal_bind/],
     [withFacts({ dnsWaiting: [['10.0.0.9:53', 'EACCES']] }), /^dns-address 2 .*EACCES.*Its log/],
+    [{ cluster: { isUnconfirmed: true } }, /^data-unconfirmed null .*ipam cluster confirm-data/],
     [{ cluster: { effects: 'off' } }, /^effects-off null .*ipam effects on/],
     [{ more: { setAside: [{ kind: 'number', id: 7, revision: 1 }] } }, /^rule-failed .*number 7/],
     [withFacts({ keyLifeMs: 480_000 })],

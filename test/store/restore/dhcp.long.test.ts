@@ -50,7 +50,7 @@ async function restored(t: Test, nowMs = RESTORE_MS, more: readonly Command[] = 
   const member = { nodeId: 1, raftAddress: '', apiAddress: '', dataUuid: 'd-2' }
   const { index } = resetStateForNewCluster(join(directory, STATE_FILE), {
     ...{ action: 'cluster.restored', clusterUuid: 'c-2', member, removed: [] },
-    ...{ effectsOff: true, termAbove: 0, nowMs },
+    ...{ effectsOff: true, isConfirmed: true, termAbove: 0, nowMs },
   })
   const store = await openStore(t, directory)
   const { reads } = store

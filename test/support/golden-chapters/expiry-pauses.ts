@@ -16,4 +16,6 @@ export function expiryPauses(script: GoldenScript): void {
   script.run({ type: 'clock.settle', keep: false, isConfirmed: true })
   script.run(expire())
   script.run(allocate(networkId, place))
+  // Only a restore starts the wait that this ends, so it changes nothing here.
+  script.run({ type: 'data.confirm' })
 }

@@ -97,7 +97,7 @@ export const scenarios = {
 
   async recover(trial, template) {
     trial.beginWith(await template('survivor'))
-    const args = ['cluster', 'recover', '--data-dir', trial.data, '--yes']
+    const args = ['cluster', 'recover', '--data-dir', trial.data, '--yes', '--confirm-data']
     await trial.runCommand(args, /needs no recovery: just start it/)
     await trial.judgeSingle()
   },
@@ -107,7 +107,13 @@ export const scenarios = {
     trial.beginWith(backedUp)
     rmSync(trial.data, { recursive: true })
     trial.forgetSecret()
-    await trial.runCommand(['restore', `${backedUp.directory}.backup`, '--data-dir', trial.data])
+    await trial.runCommand([
+      'restore',
+      `${backedUp.directory}.backup`,
+      '--data-dir',
+      trial.data,
+      '--confirm-data',
+    ])
     await trial.judgeSingle()
   },
 

@@ -1,8 +1,12 @@
 // ipam effects [on | off]: switches the background jobs ("effects") that expire leases and prune history. They are off
-// after a restore.
+// after a restore. ipam cluster confirm-data: lets automatic allocation begin after a restore or a recovery.
 import { Argument, Command } from 'commander'
+import type { Api } from '../../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { show } from '../../output/output.js'
+
+const OFF = 'Effects are off: no lease ends, and no history is pruned, until: ipam effects on'
+const WAITING = 'Automatic allocation waits until: ipam cluster confirm-data'
 
 export function effectsCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('effects')).addArgument(
@@ -14,10 +18,32 @@ export function effectsCommand(io: ProcessIo): Command {
     const answer = await (state === undefined
       ? client.call({ method: 'GET', path })
       : client.call({ method: 'POST', path, body: { enabled: state === 'on' } }))
+    await show(output, answer, describe)
+  })
+}
+
+export function confirmDataCommand(io: ProcessIo): Command {
+  const command = withClientOptions(new Command('confirm-data')).description(
+    'after a restore or a recovery: state that everything in use is recorded, and start automatic allocation',
+  )
+  return command.action(async () => {
+    const { client, output } = contextOf(command, io)
+    const answer = await client.call({ method: 'POST', path: '/api/v1/cluster/confirm-data' })
+    const confirmed = 'The data is confirmed: addresses and numbers are allocated automatically.'
     await show(output, answer, ({ enabled }) =>
       enabled
-        ? 'Effects are on: leases end, and history is pruned.'
-        : 'Effects are off: no lease ends, and no history is pruned, until: ipam effects on',
+        ? confirmed
+        : `${confirmed}
+${OFF}`,
     )
   })
+}
+
+function describe({ enabled, data_confirmed: isConfirmed }: Api.Effects): string {
+  const state = enabled ? 'Effects are on: leases end, and history is pruned.' : OFF
+  // A node of an earlier release does not send the field.
+  return isConfirmed === false
+    ? `${state}
+${WAITING}`
+    : state
 }

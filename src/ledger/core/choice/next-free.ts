@@ -25,6 +25,7 @@ import {
   shortageIn,
   singleAddress,
 } from './lowest-free.js'
+import { checkDataConfirmed } from './unconfirmed.js'
 import { chooseUnused, findUnusedBlock, findUnusedIn, unusedOf } from './unused.js'
 import type { PlaceChooser } from './uses.js'
 
@@ -35,6 +36,8 @@ export function chooseNextFree(
   place: NextFreeRequest,
   passed: readonly AddressRange[],
 ): ChosenAddresses | Refused {
+  const unconfirmed = checkDataConfirmed(chooser)
+  if (unconfirmed !== null) return unconfirmed
   if (chooser.version < UNUSED_CHOICE_VERSION)
     return chooseReferencedLast(chooser, node, place, passed)
   if ('rangeId' in place) return chooseInRange(chooser, place.rangeId, passed)
@@ -118,6 +121,8 @@ export function chooseSubnet(
   parent: NetworkNode,
   prefixLength: number,
 ): AddressRange | Refused {
+  const unconfirmed = checkDataConfirmed(chooser)
+  if (unconfirmed !== null) return unconfirmed
   const { network } = parent
   const { family } = network
   const wanted = `/${prefixLength}`
@@ -170,6 +175,8 @@ export function chooseSeveral(
   node: NetworkNode,
   count: number,
 ): ChosenAddresses[] | Refused {
+  const unconfirmed = checkDataConfirmed(chooser)
+  if (unconfirmed !== null) return unconfirmed
   const choosable = choosableInNetwork(node, passedOver(chooser, node))
   const chosen: ChosenAddresses[] = []
   for (const { first, last } of inOrderOfChoice(chooser, choosable)) {

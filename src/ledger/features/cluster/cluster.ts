@@ -1,4 +1,5 @@
-// The cluster's first command ("genesis"), and the switch for its automatic effects (expiry, pruning, mail, webhooks).
+// The cluster's first command ("genesis"), the switch for its automatic effects (expiry, pruning, mail, webhooks), and
+// the confirmation of its data after a restore or a recovery.
 
 import { assert } from '../../../lib/index.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -6,6 +7,7 @@ import { type Decision, done, invalid } from '../../core/decision.js'
 import { Vrf } from '../../core/entities.js'
 import { clusterImage } from '../../core/history/images.js'
 import type { ClusterIdentity } from '../../core/ports.js'
+import { RECOVERY_VERSION } from '../../declarations/command-versions.js'
 import { imageOf } from '../../declarations/record.js'
 import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'
 import type { GenesisCommand, SwitchEffectsCommand } from './commands.js'
@@ -39,11 +41,32 @@ export function switchEffects(context: CommandContext, { on }: SwitchEffectsComm
   if (state.cluster === null)
     return invalid('enabled', String(on), 'the cluster is not founded yet')
   const { effects, ...cluster } = state.cluster
-  if (on === (effects !== 'off')) return done()
+  if (on === (effects !== 'off')) {
+    // Under an upgrade hold, the log may contain only what the previous release can read. There, a switch that changes
+    // nothing stands for `data.confirm`.
+    if (context.version < RECOVERY_VERSION) endWait(context)
+    return done()
+  }
   const switched: ClusterIdentity = on ? cluster : { ...cluster, effects: 'off' }
   rows.saveCluster(switched)
   state.cluster = switched
   const image = (isOn: boolean) => ({ effects: isOn ? 'on' : 'off' })
   context.record('effects.switched', 'cluster', cluster.clusterId, image(!on), image(on))
   return done()
+}
+
+export function confirmData(context: CommandContext): Decision {
+  const cluster = endWait(context)
+  if (cluster !== null)
+    context.record('cluster.confirmed', 'cluster', cluster.clusterId, null, { confirmed: true })
+  return done()
+}
+
+/** @returns null if automatic choice did not wait */
+function endWait({ rows, state }: CommandContext): ClusterIdentity | null {
+  if (!state.cluster?.isUnconfirmed) return null
+  const { isUnconfirmed: _, ...cluster } = state.cluster
+  rows.saveCluster(cluster)
+  state.cluster = cluster
+  return cluster
 }

@@ -7,7 +7,7 @@ import {
   plain,
   since,
 } from '../../declarations/command.js'
-import { NON_VOTER_VERSION } from '../../declarations/command-versions.js'
+import { NON_VOTER_VERSION, RECOVERY_VERSION } from '../../declarations/command-versions.js'
 import { count, flag, maybe, number, optional, text, texts } from '../../declarations/field.js'
 import { changes } from '../../declarations/record.js'
 
@@ -49,6 +49,8 @@ export const memberCommands = {
     plain('clusterId', 'clusterUuid', 'members'),
   ),
   'effects.switch': packedByHand<SwitchEffectsCommand>(21, 2, 'admin', plain('on')),
+  /** Ends the wait of automatic choice after a restore or a recovery. Idempotent. */
+  'data.confirm': command(361, RECOVERY_VERSION, 'admin', {}),
   'member.add': packedByHand<AddMemberCommand>(15, 1, 'admin', {
     ...plain('nodeId', 'raftAddress', 'apiAddress', 'replaces'),
     inPlace: since(7, PLAIN),

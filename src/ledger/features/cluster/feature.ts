@@ -1,7 +1,7 @@
 // The rule of each command, and what a grant must allow for it.
 
 import type { Feature } from '../../core/feature.js'
-import { decideGenesis, switchEffects } from './cluster.js'
+import { confirmData, decideGenesis, switchEffects } from './cluster.js'
 import { memberCommands } from './commands.js'
 import {
   createInvitations,
@@ -24,6 +24,7 @@ export const cluster: Feature<typeof memberCommands> = {
   rules: {
     genesis: [decideGenesis],
     'effects.switch': [switchEffects],
+    'data.confirm': [confirmData],
     'member.add': [addMember],
     'member.remove': [removeMember],
     'member.update': [updateMember],

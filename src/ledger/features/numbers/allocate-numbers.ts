@@ -5,6 +5,7 @@
 import { isFailure } from '../../../lib/index.js'
 import { changeDetails } from '../../core/catalogue/detail-checks.js'
 import { checkLine, checkRevision, NAME_CHARACTERS_MAX } from '../../core/checks.js'
+import { checkDataConfirmed } from '../../core/choice/unconfirmed.js'
 import { heldBy } from '../../core/claims/holder.js'
 import { noteRepeat } from '../../core/claims/holder-requests.js'
 import { checkHolder, heldNumber } from '../../core/claims/holders.js'
@@ -150,6 +151,7 @@ function checkName(name: string | null): Refused | null {
 function nextNumber(context: CommandContext, pool: NumberPool): number | Refused {
   const exhausted = { pool: pool.name, wanted: '1', free: '0' }
   return (
+    checkDataConfirmed(context) ??
     lowestFreeNumber(context, pool) ??
     refuse({ code: 'pool-exhausted', kind: 'number', ...exhausted })
   )

@@ -1,6 +1,7 @@
 // Finds a country's next free region (a 10.X.Y.0/24 with X in the country's range). Used by both commands and reads.
 
 import { setAsideIn } from '../../core/access/granted-space.js'
+import { checkDataConfirmed } from '../../core/choice/unconfirmed.js'
 import { chooseUnused } from '../../core/choice/unused.js'
 import { firstUseIn, type PlaceChooser } from '../../core/choice/uses.js'
 import { type Refused, refuse } from '../../core/decision.js'
@@ -24,6 +25,8 @@ import { ReservationCursor } from './reservation-cursor.js'
 
 /** The country's lowest 10.X.Y.0/24 that is free, that nothing uses, and that is not set aside for others. */
 export function nextRegion(chooser: PlaceChooser, country: Country): Cidr | Refused {
+  const unconfirmed = checkDataConfirmed(chooser)
+  if (unconfirmed !== null) return unconfirmed
   const { space } = chooser.state
   const regions = space.regions.countIn(country.xFirst, country.xLast)
   const shortage = { code: 'country-exhausted', country: country.code, regions } as const

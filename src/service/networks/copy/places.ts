@@ -53,6 +53,7 @@ export function resolvePairs(
       throw invalid(field, parent ?? '', 'needs either a target or a parent')
     if (to === null) {
       const network = requireNetwork(field, parent ?? '')
+      if (reads.cluster()?.isUnconfirmed) throw new Refused({ code: 'data-unconfirmed' })
       const setAside = reads.plan.setAside(network.id, access.principal)
       const others = [...sources, ...earlier, ...named.flatMap(cidr => cidr ?? []), ...setAside]
       to = nextFreeBlock(reads, network, from, others)

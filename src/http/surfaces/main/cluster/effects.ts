@@ -1,19 +1,30 @@
 // /api/v1/effects: the switch for "effects", which are background work such as lease expiry, mail and webhooks. They
-// stay off after a restore until re-enabled.
+// stay off after a restore until re-enabled. /api/v1/cluster/confirm-data ends the wait of automatic allocation.
 import { Type } from '@sinclair/typebox'
+import { type ClusterIdentity, RECOVERY_VERSION } from '../../../../ledger/index.js'
 import { view } from '../../../answer/view.js'
+import type { Call } from '../../../call.js'
 import { submit } from '../../../commands/submit.js'
 import { defineRoute, type Route } from '../../../route.js'
 
 const tag = 'System'
 
-const Effects = view<boolean>('Effects', {
+type Switches = Pick<ClusterIdentity, 'effects' | 'isUnconfirmed'>
+
+const Effects = view<Switches>('Effects', {
   enabled: [
     Type.Boolean({
       description:
         'False: no lease or hold ends, no history is pruned, and no mail or webhook is sent.',
     }),
-    isOn => isOn,
+    ({ effects }) => effects !== 'off',
+  ],
+  data_confirmed: [
+    Type.Boolean({
+      description:
+        'False after a restore or a recovery: no address or number is chosen automatically until an admin confirms the data.',
+    }),
+    ({ isUnconfirmed }) => !isUnconfirmed,
   ],
 })
 
@@ -26,10 +37,7 @@ const readEffects = defineRoute({
   permission: 'read',
   reads: true,
   answers: { 200: { description: 'The current state.', schema: Effects.schema } },
-  handle: call => {
-    const enabled = call.view.reads.cluster()?.effects !== 'off'
-    return { status: 200, body: Effects.toJson(enabled) }
-  },
+  handle: call => ({ status: 200, body: Effects.toJson(call.view.reads.cluster() ?? {}) }),
 })
 
 const switchEffects = defineRoute({
@@ -46,9 +54,47 @@ const switchEffects = defineRoute({
   answers: { 200: { description: 'Done.', schema: Effects.schema } },
   handle: async (call, { body }) => {
     const { enabled } = body
+    const { effects, ...others } = await currentCluster(call)
+    const answer = Effects.toJson(enabled ? others : { ...others, effects: 'off' })
+    const wouldConfirm = isHeldAndWaiting(others) && enabled === (effects !== 'off')
+    if (wouldConfirm) return { status: 200, body: answer }
     const { headers } = await submit(call, { type: 'effects.switch', on: enabled }, body)
-    return { status: 200, body: Effects.toJson(enabled), headers }
+    return { status: 200, body: answer, headers }
   },
 })
 
-export const effectsRoutes: readonly Route[] = [readEffects, switchEffects]
+const confirmData = defineRoute({
+  method: 'POST',
+  paths: ['/api/v1/cluster/confirm-data'],
+  id: 'confirmData',
+  tag,
+  summary: 'Let automatic allocation begin after a restore or a recovery',
+  description:
+    'States that all addresses and numbers in use are recorded. It has no effect if nothing waits.',
+  permission: 'admin',
+  answers: { 200: { description: 'Done.', schema: Effects.schema } },
+  handle: async call => {
+    const cluster = await currentCluster(call)
+    const { isUnconfirmed, ...others } = cluster
+    const body = Effects.toJson(others)
+    if (!isUnconfirmed) return { status: 200, body }
+    const command = isHeldAndWaiting(cluster)
+      ? ({ type: 'effects.switch', on: cluster.effects !== 'off' } as const)
+      : ({ type: 'data.confirm' } as const)
+    const { headers } = await submit(call, command, null)
+    return { status: 200, body, headers }
+  },
+})
+
+type ClusterState = Switches & Pick<ClusterIdentity, 'commandVersion'>
+
+async function currentCluster(call: Call): Promise<ClusterState> {
+  return (await call.awaitLinearizableRead()).reads.cluster() ?? {}
+}
+
+/** The ledger then takes a switch of effects that changes nothing for the confirmation. */
+function isHeldAndWaiting({ isUnconfirmed, commandVersion = 1 }: ClusterState): boolean {
+  return isUnconfirmed === true && commandVersion < RECOVERY_VERSION
+}
+
+export const effectsRoutes: readonly Route[] = [readEffects, switchEffects, confirmData]
