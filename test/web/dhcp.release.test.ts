@@ -154,6 +154,18 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     t.has(await world.get(`api/v1/allocations/${renewed?.id}`), kept)
   })
 
+  await t.test('a new MAC address is saved once the former device is declared gone', async t => {
+    const mac = '02:00:00:00:02:65'
+    await page.locator('.panel').getByRole('button', { name: 'Edit', exact: true }).click()
+    await field(page, 'mac_address').fill(mac)
+    await button(page, 'Save').click()
+    await page.getByText('The DHCP client 02:00:00:00:00:65 may use 10.0.0.101 until').waitFor()
+    t.match(failures.pop(), /^409 /)
+    await page.getByLabel('The device is gone').check()
+    await button(page, 'Save').click()
+    await page.locator('.panel dd').getByText(mac).first().waitFor()
+  })
+
   await t.test('a static address gets its own settings, whose removal is undone', async t => {
     const section = page.getByRole('region', { name: 'DHCP settings of this host' })
     await button(page, 'Add settings or MACs').click()
