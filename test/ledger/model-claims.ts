@@ -383,7 +383,10 @@ export class ModelClaims {
     const former = displaced(this.now, found, after)
     if (former) this.warnings.push(warningOf('address-handed-over', textOf(found), former))
     if (after.details?.mac !== found.details?.mac) this.checkMacNotShared(after)
-    if (former && !command.force)
+    const macsOf = ({ details }: Allocation) =>
+      [details?.mac ?? [], details?.otherMacs ?? []].flat()
+    const keepsDevice = macsOf(after).some(mac => macsOf(found).includes(mac))
+    if (former && !keepsDevice && !command.force)
       refuse({
         code: 'address-promised',
         ip: textOf(found),

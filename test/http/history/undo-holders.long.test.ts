@@ -42,32 +42,28 @@ const cases: Record<string, readonly [before: readonly Command[], change: Comman
 }
 
 for (const [name, [before, change]] of Object.entries(cases))
-  t.test(
-    `${name} is undone, and redone unless that frees an address of several holders`,
-    async t => {
-      const { harness, gateway } = await startImportServer(t)
-      const { store } = gateway
-      const origin = { actor: 'system', clientAddress: null, userAgent: null }
-      const apply = (command: Command) => gateway.submit(command, { ...jobSubmitContext, origin })
-      const state = () => {
-        const claim = store.reads.allocation(1)
-        const names = store.reads.holderPage({}, { after: null, limit: 9 }).map(one => one.name)
-        const isLive = claim?.status === 'allocated'
-        return [names, isLive && holdersOf(claim).toSorted(), isLive && claim.expiresMs !== null]
-      }
-      for (const command of [network('10.0.0.0/24'), ...before]) await apply(command)
-      const old = state()
-      await apply(
-        change.type === 'holder.keep' ? { ...change, untilRevision: store.appliedIndex() } : change,
-      )
-      const changed = state()
-      t.strictNotSame(changed, old)
-      for (const expected of [old, changed]) {
-        const path = `/api/v1/changes/${store.appliedIndex()}/undo`
-        const { status, text } = await harness.call('POST', path, {})
-        const isRefused = change.type === 'holder.keep' && expected === changed
-        t.equal(status, isRefused ? 409 : 200, text)
-        t.strictSame(state(), isRefused ? old : expected)
-      }
-    },
-  )
+  t.test(`${name} is undone and redone`, async t => {
+    const { harness, gateway } = await startImportServer(t)
+    const { store } = gateway
+    const origin = { actor: 'system', clientAddress: null, userAgent: null }
+    const apply = (command: Command) => gateway.submit(command, { ...jobSubmitContext, origin })
+    const state = () => {
+      const claim = store.reads.allocation(1)
+      const names = store.reads.holderPage({}, { after: null, limit: 9 }).map(one => one.name)
+      const isLive = claim?.status === 'allocated'
+      return [names, isLive && holdersOf(claim).toSorted(), isLive && claim.expiresMs !== null]
+    }
+    for (const command of [network('10.0.0.0/24'), ...before]) await apply(command)
+    const old = state()
+    await apply(
+      change.type === 'holder.keep' ? { ...change, untilRevision: store.appliedIndex() } : change,
+    )
+    const changed = state()
+    t.strictNotSame(changed, old)
+    for (const expected of [old, changed]) {
+      const path = `/api/v1/changes/${store.appliedIndex()}/undo`
+      const { status, text } = await harness.call('POST', path, {})
+      t.equal(status, 200, text)
+      t.strictSame(state(), expected)
+    }
+  })

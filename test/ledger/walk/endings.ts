@@ -99,7 +99,9 @@ function promiseBrokenBy(
 ): Ending[] {
   if (action !== 'allocation.updated' || before === null) return []
   const [old, now] = [macsOf(before), macsOf(after)]
-  const row = now.every(mac => old.includes(mac)) ? null : ledger.rows.allocation(id)
+  // All MACs of an address belong to one device, which therefore stays as long as one of them does.
+  const isReplaced = now.length > 0 && !now.some(mac => old.includes(mac))
+  const row = isReplaced ? ledger.rows.allocation(id) : null
   const promises = row === null ? [] : promisesOf(row, { cluster: ledger.cluster(), nowMs: timeMs })
   const isBroken = promises.some(({ mac }) => !now.includes(mac))
   return isBroken ? [{ kind: 'promise', id, before, after, dueMs: null }] : []

@@ -27,6 +27,7 @@ import {
   withPromises,
   withPromisesPreserved,
 } from '../dhcp/dhcp-guards.js'
+import { hasMac, macsOf } from '../dhcp/host.js'
 import { changesHostTerms, checkEditedHost } from '../dhcp/host-guards.js'
 import { warnOfHost } from '../dhcp/host-warnings.js'
 import { isClientNamed, isDhcpLease } from '../dhcp/leases.js'
@@ -102,14 +103,17 @@ export function changeAllocation(
   const changesDhcpHost = hasNewMac || changesHostTerms(old, allocation)
   const displaced = changesDhcpHost ? displacedPromise(context, old, allocation) : null
   if (displaced !== null) warnOfPromise(context, 'address-handed-over', old, displaced)
+  // All MACs of an address belong to one device, so an edit that keeps one of them does not replace that device.
+  const isSameDevice = macsOf(allocation).some(one => hasMac(old, one))
   const withName =
     checkLeaseEdit(old, allocation) ??
     checkSharing(allocation) ??
     checkMarking(context, networkOf(context, old), allocation, old) ??
     checkMayMarkAsScope(context, networkOf(context, old), allocation, old) ??
     checkEditedHost(context, networkOf(context, old), { old, edited: allocation }, set) ??
-    (displaced &&
-      checkMayEnd(context, { promise: displaced, of: old }, force ? 'forced' : 'displaced')) ??
+    (displaced && !isSameDevice
+      ? checkMayEnd(context, { promise: displaced, of: old }, force ? 'forced' : 'displaced')
+      : null) ??
     (set.hostname === undefined ? allocation : withAssignedHostname(context, old, allocation, set))
   if (isFailure(withName)) return withName
   const publication = decideAddressRecord(context, withName, old)
