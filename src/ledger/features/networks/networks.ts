@@ -213,6 +213,8 @@ export function dropNetwork(context: CommandContext, node: NetworkNode, holds: P
     if (isKept(reservation)) endKept(context, [reservation])
     else endReservationAsCancelled(context, reservation, 'with-network', DELETED_WITH_NETWORK)
   }
+  // A hold that has passed to the parent may fill the whole network, and would then look like a block around it.
+  const enclosure = enclosingBlockStateOf(context, node)
   const takeHeldAddresses = passHoldsOn(context, node, holds)
   const withoutPool = {
     ...network,
@@ -224,7 +226,7 @@ export function dropNetwork(context: CommandContext, node: NetworkNode, holds: P
   context.rows.networks.delete(id)
   context.rows.scans.delete(id)
   context.state.holdings.networkDeleted(network)
-  context.space.removeNetwork(node, enclosingBlockStateOf(context, node))
+  context.space.removeNetwork(node, enclosure)
   takeHeldAddresses()
   if (finalState !== network) {
     context.record(

@@ -43,6 +43,15 @@ for (const [name, commands] of Object.entries(surroundings))
     t.ok(world.run(next).ok)
   })
 
+t.test('a hold that fills its network passes to the parent', async t => {
+  const world = new World()
+  world.network('10.0.0.0/16')
+  world.network(network(`${IP}/32`, { holdHours: 24 }))
+  world.result(release(world.allocation(allocate(2)).id))
+  world.result(deleteNetwork(2))
+  t.has(world.refusal(allocate(1, { ip: IP })), ON_HOLD)
+})
+
 t.test('in a block, the hold prevents the deletion until it is due', async t => {
   const [world, id] = lanAfter(pool('lans', '10.0.0.0/16'), block('lans', 24))
   t.has(world.refusal(deleteNetwork(id)), { code: 'hold-would-end', ip: IP })
