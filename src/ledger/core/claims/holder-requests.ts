@@ -93,7 +93,7 @@ export function noteRepeat(
 
 /** A response that is replayed for an idempotency key tells the client to use the resource, as a repeat does. */
 export function noteReplay(context: Context, command: Command, result: Result): void {
-  const steps = 'steps' in command ? (command.steps as readonly object[]) : [command]
+  const steps = command.type === 'transaction' ? command.steps : [command]
   for (const [index, step] of steps.entries()) {
     if (!('holder' in step) || typeof step.holder !== 'string') continue
     const resource = currentResource(context, result, index)
