@@ -2,6 +2,7 @@
 
 import type { Test } from 'tap'
 import { forcedChanges } from './upgrade-endings.js'
+import { holderRequests } from './upgrade-holders.js'
 import { loginTokens } from './upgrade-login-tokens.js'
 import type { Site } from './upgrade-plan.js'
 
@@ -27,6 +28,7 @@ const HELD = {
  */
 export const NEW_WRITES: readonly ((site: Site) => Promise<NewWrite[]>)[] = [
   loginTokens,
+  site => holderRequests(site, WAITING),
   async () => forcedChanges(WAITING),
 ]
 

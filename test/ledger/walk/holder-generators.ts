@@ -3,6 +3,7 @@ import {
   formatAddress,
   HOLDER_REQUEST_VERSION,
   HOLDER_VERSION,
+  type HolderEntry,
   holdersOf,
   isShared,
 } from '../../../src/ledger/index.js'
@@ -57,20 +58,23 @@ export function shared(draw: Draw, rate = 0.25): { shared?: boolean } {
 
 /** Now and then the place and name for a request that joins a shared address, or repeats an earlier one. */
 export function heldPlace(draw: Draw) {
+  const displaced = allHolders(draw.reads).filter(
+    ({ kind, placeId, requestedIn }) =>
+      kind === 'allocation' && requestedIn?.some(id => id !== placeId),
+  )
+  if (displaced.length > 0 && draw.chance(0.4)) return repeatOf(draw, displaced)
   if (!isDrawn(draw, 0.2)) return {}
   const live = draw.liveAllocations()
   const claim = draw.pick(live.filter(one => isShared(one) || holdersOf(one).length > 0))
   if (claim === undefined) return {}
   const place = { ip: formatAddress(claim.family, claim.first) }
-  if (isDrawn(draw, 0.5, HOLDER_REQUEST_VERSION)) return repeatOf(draw)
+  if (isDrawn(draw, 0.5, HOLDER_REQUEST_VERSION)) return repeatOf(draw, allHolders(draw.reads))
   return { networkId: claim.networkId, place, holder: name(draw) }
 }
 
 /** A request of a holder that has an address, in a network that it named before or in any other. */
-function repeatOf(draw: Draw) {
-  const all = allHolders(draw.reads).filter(({ kind }) => kind === 'allocation')
-  const displaced = all.filter(one => one.requestedIn?.some(id => id !== one.placeId))
-  const held = draw.pick(displaced) ?? draw.pick(all)
+function repeatOf(draw: Draw, holders: readonly HolderEntry[]) {
+  const held = draw.pick(holders.filter(({ kind }) => kind === 'allocation'))
   if (held === undefined) return {}
   const networkId = draw.oneOf(held.requestedIn?.[0] ?? held.placeId, draw.network().id)
   const permanence = draw.chance(0.2) ? ({ ttlMs: null, permanent: true } as const) : {}

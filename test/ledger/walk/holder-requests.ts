@@ -76,17 +76,17 @@ export function requestedBy(command: Command, result: Result): Held[] {
 
 /** null unless the request names its network, parent or pool. */
 function requestOf(command: Command, result: Result): string | null {
-  if ('among' in command) return null
   switch (command.type) {
     case 'allocation.create': {
       // A holder that has just received one address, however it asked, gets that for the next free one of its network.
       if (result.type === 'allocation' && !result.repeated && result.allocation.kind === 'address')
         return JSON.stringify([result.allocation.networkId, { count: 1 }])
       const { networkId, place } = command
-      return 'rangeId' in place || 'address' in place ? null : JSON.stringify([networkId, place])
+      const isNamed = !('among' in command || 'rangeId' in place || 'address' in place)
+      return isNamed ? JSON.stringify([networkId, place]) : null
     }
     case 'network.create':
-      return JSON.stringify(command.place)
+      return 'among' in command ? null : JSON.stringify(command.place)
     case 'block.allocate':
       return `block ${command.pool} ${command.prefixLength}`
     case 'number.allocate':
