@@ -3,6 +3,7 @@
 import { statusOf } from '../lib/index.js'
 import { choosableInNetwork, choosableInRange } from './core/choice/choosable.js'
 import { withheldFromPools } from './core/choice/exported-pools.js'
+import { hasGeneratedName } from './core/choice/generated-names.js'
 import { onlyGroupsOthers } from './core/choice/grouping.js'
 import { inOrderOfChoice, unusedBlocksOf } from './core/choice/next-free.js'
 import { unusedOf } from './core/choice/unused.js'
@@ -67,12 +68,18 @@ export class NextFreeView extends RangeView {
     return unusedPartsOf(this.#moment(), { network: node.network, node, passed: [] }, run)
   }
 
-  /** Whether a record, a DHCP setting, a node or a recent sighting shows that an address of the network is in use. */
-  isInUse(networkId: number, value: bigint): boolean {
+  /**
+   * Whether a record, a DHCP setting, a node or a recent sighting shows that an address of a DHCP range is in use.
+   * @param run stands for the range, if it has not been opened yet
+   */
+  isInUse(networkId: number, value: bigint, run?: AddressRange): boolean {
     const node = this.state().space.node(networkId)
     if (node === null) return false
-    const area = { network: node.network, node, passed: [] }
-    return firstUseIn(this.#moment(), area, { first: value, last: value }) !== null
+    const { network } = node
+    const moment = this.#moment()
+    const address = { first: value, last: value }
+    const ignoresReferences = hasGeneratedName(moment, node, value, run)
+    return firstUseIn(moment, { network, node, passed: [], ignoresReferences }, address) !== null
   }
 
   /** The addresses of a part of the network that another DHCP server must not lease, in address order. */

@@ -77,7 +77,7 @@ const records: readonly (readonly [keyof typeof ledger, EntryKind, Fates])[] = [
       owner: 'holder holder_id',
       history: 'status ended_ms allocation_id cancel_reason made_network_id is_hidden',
       scans: 'discovered',
-      imports: 'is_kept mentioned_as',
+      imports: 'is_kept mentioned_as is_former_gateway',
     },
   ],
   ['ReservationDetails', 'reservation', { host_owner: 'owner', host_description: 'description' }],

@@ -49,6 +49,14 @@ for (const pingCheck of [true, false])
     t.equal(desk.warnings.length, 1, 'the log is rate-limited')
   })
 
+t.test('names that cover a whole range do not keep new clients out', async t => {
+  const desk = await start(t)
+  desk.refer('10.1.0.100', '10.1.0.199')
+  t.match(await desk.discover(1), { ip: /^10\.1\.0\.1\d\d$/ })
+  const range = { first: BigInt(numberOf('10.1.0.100')), last: BigInt(numberOf('10.1.0.199')) }
+  t.same(desk.reads.plan.withheldFromPools(1, range), [], 'a Kea pool keeps them too')
+})
+
 t.test('a client keeps the address that it has, had or requests', async t => {
   const desk = await start(t)
   desk.refer((await desk.offer(1)) ?? '')

@@ -55,12 +55,15 @@ export function checkPreview(ledger: Ledger, { said, before }: Preview, outcome:
   const moved = after.networks.filter(now => placeOf(now) !== placeOf(old(now.id) ?? now))
   const deleted = before.networks.filter(({ id }) => !after.networks.some(one => one.id === id))
   const own = new Set([...created, ...changed, ...moved, ...deleted].map(({ id }) => id))
+  // The reservation of a gateway that is merged away is new, so it was not adopted.
+  const isNewlyKept = (id: number) => after.keptIds.has(id) && !before.keptIds.has(id)
   const count = (kind: Kind) =>
     [...after.homes[kind]].filter(
       ([id, home]) =>
         own.has(home) &&
         !own.has(before.homes[kind].get(id) ?? 0) &&
-        !(kind === 'networks' && own.has(id)),
+        !(kind === 'networks' && own.has(id)) &&
+        !(kind === 'reservations' && isNewlyKept(id)),
     ).length
   const done = {
     created,

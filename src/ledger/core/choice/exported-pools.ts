@@ -4,6 +4,7 @@ import type { AddressRange } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { equipmentIn } from '../dhcp/passed-over.js'
 import { referencesTo } from '../references/lookup.js'
+import { hasGeneratedName } from './generated-names.js'
 import { type PlaceChooser, usesIn } from './uses.js'
 
 /**
@@ -16,11 +17,12 @@ export function* withheldFromPools(
   part: AddressRange,
 ): Generator<AddressRange> {
   const area = { network: node.network, node, passed: equipmentIn(chooser, node) }
+  const isForClients = (value: bigint): boolean =>
+    hasOnlyClientNames(chooser, node, value) || hasGeneratedName(chooser, node, value)
   for (const use of usesIn(chooser, area, part)) {
     if (use.reason === 'seen') continue
     for (let value = use.first; value <= use.last; value++)
-      if (use.reason !== 'referenced' || !hasOnlyClientNames(chooser, node, value))
-        yield { first: value, last: value }
+      if (use.reason !== 'referenced' || !isForClients(value)) yield { first: value, last: value }
   }
 }
 

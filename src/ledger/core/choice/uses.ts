@@ -25,6 +25,8 @@ export type Area = {
   readonly node: NetworkNode | null
   /** What `passedOver` or `equipmentIn` lists for that network. */
   readonly passed: readonly AddressRange[]
+  /** Set for an address that has a generated name. */
+  readonly ignoresReferences?: boolean
 }
 
 export type Use = AddressRange & { readonly reason: UseReason }
@@ -46,7 +48,9 @@ export function firstUseIn(chooser: PlaceChooser, area: Area, range: AddressRang
     for (const { family, value } of nodeAddressesOf(state.cluster))
       if (family === network.family && range.first <= value && value <= range.last)
         lowest = lowerOf(lowest, { first: value, last: value }, 'equipment')
-  const referenced = state.references.addresses.firstIn(network, range)
+  const referenced = area.ignoresReferences
+    ? null
+    : state.references.addresses.firstIn(network, range)
   if (referenced !== null) lowest = lowerOf(lowest, referenced, 'referenced')
   if (freed) lowest = lowerOf(lowest, freed.firstIn(network, range), 'freed')
   if (rows.sightings.mayHaveScanned)

@@ -57,7 +57,12 @@ export function supposedReads(
       wireNaming: address => plan.wireNaming(address),
       wireOf: id => plan.wireOf(id),
       isServerOfHost: (id, ip) => plan.isServerOfHost(id, ip),
-      isInUse: (id, value) => plan.isInUse(id, value),
+      isInUse: (id, value) =>
+        plan.isInUse(
+          id,
+          value,
+          runs.find(({ first, last }) => first <= value && value <= last),
+        ),
       unusedInRange: (id, from = 0n) => {
         const run = runs.find(one => one.id === id)
         if (run === undefined) return plan.unusedInRange(id, from)
