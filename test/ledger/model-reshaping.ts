@@ -323,7 +323,10 @@ export class ModelReshaping {
     targets.forEach((target, at) => {
       checkApart(target, contents[at] as Content)
     })
-    const [ungated] = sources.length > targets.length ? [] : losingGateways(sources, targets)
+    const ungated = losingGateways(sources, targets).find(
+      source =>
+        sources.length <= targets.length || gatewayOf(source) === gatewayOf(targets[0] as Network),
+    )
     if (ungated !== undefined) {
       const what = formatAddress(ungated.family, gatewayOf(ungated) ?? 0n)
       refuse({ ...left, what, holder: gatewayHolder(ungated) })

@@ -130,8 +130,11 @@ export function distribute(
     )
     .find(refused => refused !== null)
   if (overlapping) return overlapping
-  const mayLoseGateway = context.version >= FORMER_GATEWAY_VERSION && sources.length > plans.length
-  const [networkLosingGateway] = mayLoseGateway ? [] : losingGateways(sources, plans)
+  const isMerge = context.version >= FORMER_GATEWAY_VERSION && sources.length > plans.length
+  // A merge may drop a gateway, but its result must be able to use the gateway that it gets.
+  const networkLosingGateway = losingGateways(sources, plans).find(
+    network => !isMerge || plans.some(({ target }) => gatewayOf(target) === gatewayOf(network)),
+  )
   if (networkLosingGateway !== undefined)
     return leftOutside(
       formatAddress(networkLosingGateway.family, gatewayOf(networkLosingGateway) ?? 0n),

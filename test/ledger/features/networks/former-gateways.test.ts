@@ -52,3 +52,11 @@ t.test('an otherwise empty subnet hands its gateway over to a parent that has it
   world.result({ type: 'network.delete', id: 1, ifRevision: null, toParent: true })
   t.equal(world.allocation(allocate(2)).first, FIRST + 1n)
 })
+
+t.test('a merge is refused if its result could not use the gateway that it would get', async t => {
+  const world = new World()
+  world.network(subnet('10.0.0.0/31', { gateway: '10.0.0.0' }))
+  world.network(subnet('10.0.0.128/25'))
+  const merge = { type: 'network.merge', id: 2, others: [1], ifRevision: null } as const
+  t.match(world.refusal(merge), { code: 'left-outside', what: '10.0.0.0' })
+})
