@@ -43,7 +43,7 @@ export const deletionRefusals = {
   'site-name-taken': {
     status: 409,
     english: ({ site }) =>
-      `Another site has taken the name ${site}, and would get what is restored. Rename that site first: ipam site rename ${site} NEW-NAME`,
+      `Another site has taken the name ${site}, and would get what is restored. Rename that site first, with \`ipam site rename\`.`,
     chinese: '该站点名称已被另一个站点使用',
     fields: ({ site }) => ({ site }),
   },

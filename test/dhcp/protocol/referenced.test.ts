@@ -4,7 +4,7 @@ import { explainOffer } from '../../../src/dhcp/diagnostics/explain.js'
 import type { Allocation, DhcpScope, Network } from '../../../src/ledger/index.js'
 import { type SupposedClient, supposedReads } from '../../../src/service/index.js'
 import { rule } from '../../ledger/dhcp-scopes.js'
-import { createSubnet } from '../../store/sample-commands.js'
+import { createSubnet, reserve } from '../../store/sample-commands.js'
 import { t } from '../../support/tap.js'
 import { openDesk } from '../desk.js'
 import { numberOf, textOf } from '../messages.js'
@@ -100,14 +100,15 @@ t.test(
 )
 
 t.test(
-  'a client gets its former address from a range in which every address is referenced',
+  'a client gets its former address from a range in which every free address is referenced',
   async t => {
     const desk = await start(t)
     const hashed = numberOf((await desk.offer(1)) ?? '')
     const ip = textOf(hashed + (hashed < numberOf('10.1.0.150') ? 50 : -50))
     await desk.take(ip)
     await desk.ask({ type: 'release', ciaddr: ip })
-    desk.refer('10.1.0.100', '10.1.0.199')
+    desk.apply(reserve('10.1.0.199'))
+    desk.refer('10.1.0.100', '10.1.0.198')
     desk.gateway.timeMs += 60_000
     t.same(await desk.discover(1), { ip, reason: 'former-address' })
   },
@@ -126,7 +127,8 @@ t.test(
       { rangeIds: ranges, rules: [rule('all', { match: { mac: ['02:*'] }, ranges })] },
       2,
     )
-    desk.refer('10.2.1.0', '10.2.5.9')
+    desk.apply(reserve('10.2.1.0'))
+    desk.refer('10.2.1.1', '10.2.5.9')
     t.equal(await desk.offer(1, { giaddr: '10.2.0.1' }), '10.2.9.9')
   },
 )

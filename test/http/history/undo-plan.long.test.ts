@@ -168,6 +168,8 @@ t.test('a network whose VLAN is gone gets the bare number back', async t => {
   const { apply, undo, state } = await start(t)
   const revision = await apply(...inVlan30, editNetwork({ vlanId: 31 }))
   await apply({ type: 'number.release', ...vlan }, ...vlan30.slice(1))
+  t.match(await undo(revision), { status: 409 }, 'not while another VLAN has that number')
+  await apply({ type: 'number.release', ...vlan })
   t.equal((await undo(revision)).status, 200)
   t.match((await state())[1], { vlan: 30, vlan_pool: undefined })
 })

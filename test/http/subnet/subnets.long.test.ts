@@ -51,7 +51,7 @@ t.test('a subnet is created, read, updated and deleted', async t => {
   t.strictSame(changed.json, {
     ...created.json,
     ...{ gateway: null, vlan_id: null, location: null, tags: [] },
-    ...{ allocated_ips: 0, available_ips: 254, utilization: 0 },
+    ...{ allocated_ips: 0, reserved_ips: 1, available_ips: 253, utilization: 0 },
   })
   for (const [method, body] of [
     ['PUT', { vlan_id: 7 }],

@@ -6,7 +6,8 @@ import { writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { writeBackup } from '../../../src/backup/index.js'
-import type { Command } from '../../../src/ledger/index.js'
+import type { LedgerState } from '../../../src/ledger/core/command-context.js'
+import type { ClusterIdentity, Command } from '../../../src/ledger/index.js'
 import { restoreDirectory } from '../../../src/node/offline/restore-directory.js'
 import {
   checkState,
@@ -14,7 +15,6 @@ import {
   migrateStateFile,
   resetStateForNewCluster,
 } from '../../../src/store/index.js'
-
 import { openDatabase } from '../../../src/store/open.js'
 import { SqliteRows } from '../../../src/store/rows.js'
 import { allocate, block, childNetwork, number, World } from '../world.js'
@@ -33,7 +33,10 @@ export async function checkEnd(episode: Episode, throughFile: boolean): Promise<
   const folder = mkdtempSync(join(tmpdir(), 'ipam-walk-'))
   try {
     const path = throughFile ? await restoreFile(state, folder) : restoreState(state, folder)
-    const difference = differenceOf(memoryLines(episode.ledger), linesAfterLoading(path))
+    const difference = differenceOf(
+      memoryLines(episode.ledger),
+      linesAfterLoading(path, episode.ledger.cluster()?.members ?? []),
+    )
     if (difference !== null) throw new Error(`memory differs from the rows: ${difference}`)
     checkChoiceWaits(path)
   } finally {
@@ -78,14 +81,18 @@ async function restoreFile(state: Uint8Array, folder: string): Promise<string> {
   return report.databasePath
 }
 
-function linesAfterLoading(path: string): string[] {
+/** @param members those before the restore, because the next block of a pool avoids their addresses */
+function linesAfterLoading(path: string, members: ClusterIdentity['members']): string[] {
   const db = openDatabase(path, { mode: 'read', cacheBytes: 1 << 20 })
   try {
     const rows = new SqliteRows(db)
     const { appliedIndex } = rows.state
     if (rows.zones.all().some(zone => zone.changed !== appliedIndex || zone.floor !== appliedIndex))
       throw new Error('a restore left a zone its serial')
-    return memoryLines(loadLedger(db, rows))
+    const ledger = loadLedger(db, rows)
+    const state = Reflect.get(ledger, 'state') as LedgerState
+    state.cluster &&= { ...state.cluster, members }
+    return memoryLines(ledger)
   } finally {
     db.close()
   }
