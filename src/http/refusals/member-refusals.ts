@@ -12,7 +12,7 @@ export const memberRefusals = {
   'data-unconfirmed': {
     status: 409,
     english: () =>
-      'The cluster was restored or recovered, so an address or number that appears to be free may be in use. Request a specific one, or ask an admin to record what is missing and then run: ipam cluster confirm-data',
+      'The cluster was restored or recovered, so an address or number that appears to be free may be in use. Request a specific one, or ask an admin to record what is missing and then run `ipam cluster confirm-data`.',
     chinese: '集群已还原或恢复，管理员执行 ipam cluster confirm-data 之前不会自动分配',
   },
   'member-not-found': {
