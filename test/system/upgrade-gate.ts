@@ -5,6 +5,7 @@ import { forcedChanges } from './upgrade-endings.js'
 import { holderRequests } from './upgrade-holders.js'
 import { loginTokens } from './upgrade-login-tokens.js'
 import type { Site } from './upgrade-plan.js'
+import { poolDeletions } from './upgrade-pool-deletion.js'
 
 export type NewWrite = {
   readonly name: string
@@ -28,6 +29,7 @@ const HELD = {
  */
 export const NEW_WRITES: readonly ((site: Site) => Promise<NewWrite[]>)[] = [
   loginTokens,
+  poolDeletions,
   site => holderRequests(site, WAITING),
   async () => forcedChanges(WAITING),
 ]
