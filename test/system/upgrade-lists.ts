@@ -84,17 +84,22 @@ export async function readHistory(site: Site, lastText: string): Promise<History
 /** Where `after` does not begin with `before`. */
 export function historyDifferences(before: History, after: History): string[] {
   const audit = after.audit.slice(0, before.audit.length)
-  // Releases up to 1.4.0 could not undo the deletion of a network. After the upgrade, their deletions can be undone.
+  // Releases up to 1.4.0 could not undo the deletion of a network, nor those up to 1.6.0 that of a VLAN pool. After
+  // the upgrade, their deletions can be undone.
   const newlyUndoable = audit.flatMap((entry, at) =>
-    isNetworkDeletion(entry) ? ` audit ${at} can_undo: false became true` : [],
+    isDeletion(entry) ? ` audit ${at} can_undo: false became true` : [],
   )
   return differences(before, { audit, watch: after.watch.slice(0, before.watch.length) }).filter(
     difference => !newlyUndoable.includes(difference),
   )
 }
 
-function isNetworkDeletion(entry: unknown): boolean {
-  return isObject(entry) && entry.entity_type === 'subnet' && entry.action === 'DELETE'
+function isDeletion(entry: unknown): boolean {
+  return (
+    isObject(entry) &&
+    ['subnet', 'number_pool'].includes(String(entry.entity_type)) &&
+    entry.action === 'DELETE'
+  )
 }
 
 async function watchUntil(url: string, lastText: string): Promise<unknown[]> {

@@ -17,6 +17,7 @@ export async function readUndoOffers(
   const deletions = changes.filter(isDeletion)
   const restorable = new Set<number>()
   const { store } = access.service.internal
+  const version = store.reads.cluster()?.commandVersion ?? 1
   const revisions = new Set(deletions.map(one => one.revision))
   // A revision can have thousands of changes, so this yields after each to let other requests run.
   function* examineRevisions(): Generator<null> {
@@ -26,7 +27,7 @@ export async function readUndoOffers(
         ofRevision.push(change)
         yield null
       }
-      if (isRestorableDeletion(ofRevision)) restorable.add(revision)
+      if (isRestorableDeletion(ofRevision, version)) restorable.add(revision)
     }
   }
   await visitInSlices(access, examineRevisions(), () => {})
