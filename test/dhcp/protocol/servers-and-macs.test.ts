@@ -45,27 +45,30 @@ t.test('in an unsure scope, whoever renews a server keeps it', async t => {
   t.equal(await server.renew(), 'ack')
 })
 
-t.test("next free passes over nodes and servers, and a named address of a node warns anywhere", async t => {
-  const site = await open(t)
-  const wires = { wires: [], relays: [], canProbe: true, allAnswer: [] }
-  site.apply({
-    type: 'dhcp.wires',
-    nodeId: 1,
-    addresses: [ip(2), ip(5), ip(9), '10.2.0.1'],
-    ...wires,
-  })
-  site.setScope({ dnsServers: [ip(3), A] })
-  const places = [{ count: 2 }, { count: 1 }, { prefixLength: 30 }, { rangeId: 1 }]
-  for (const place of places) site.apply(allocate(1, place))
-  t.same(
-    site.gateway.allocations().map(({ first }) => Number(first % 256n)),
-    [6, 4, 12, 101],
-  )
-  site.apply(network('10.2.0.0/24'))
-  t.has(site.apply(allocate(2)), { result: { allocation: { first: 0x0a020002n } } })
-  for (const command of [allocate(1, { ip: ip(2) }), allocate(2, { ip: '10.2.0.1' })])
-    t.match(site.apply(command), { warnings: [{ code: 'address-of-node', node: 1 }] })
-})
+t.test(
+  'next free passes over nodes and servers, and a named address of a node warns anywhere',
+  async t => {
+    const site = await open(t)
+    const wires = { wires: [], relays: [], canProbe: true, allAnswer: [] }
+    site.apply({
+      type: 'dhcp.wires',
+      nodeId: 1,
+      addresses: [ip(2), ip(5), ip(9), '10.2.0.1'],
+      ...wires,
+    })
+    site.setScope({ dnsServers: [ip(3), A] })
+    const places = [{ count: 2 }, { count: 1 }, { prefixLength: 30 }, { rangeId: 1 }]
+    for (const place of places) site.apply(allocate(1, place))
+    t.same(
+      site.gateway.allocations().map(({ first }) => Number(first % 256n)),
+      [6, 4, 12, 101],
+    )
+    site.apply(network('10.2.0.0/24'))
+    t.has(site.apply(allocate(2)), { result: { allocation: { first: 0x0a020002n } } })
+    for (const command of [allocate(1, { ip: ip(2) }), allocate(2, { ip: '10.2.0.1' })])
+      t.match(site.apply(command), { warnings: [{ code: 'address-of-node', node: 1 }] })
+  },
+)
 
 t.test("next free passes over a host's router and servers, while it names them", async t => {
   const site = await open(t)

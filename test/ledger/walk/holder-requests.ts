@@ -65,6 +65,10 @@ export class RequestJudge {
 export function requestedBy(command: Command, result: Result): Held[] {
   if (command.type === 'transaction' && result.type === 'transaction')
     return result.results.flatMap((one, at) => requestedBy(command.steps[at] as Command, one))
+  if (command.type === 'bulk' && result.type === 'bulk')
+    return result.allocations.flatMap((allocation, at) =>
+      requestedBy(command.steps[at] as Command, { type: 'allocation', allocation }),
+    )
   if (!('holder' in command) || command.type === 'allocation.release') return []
   const { holder: name } = command
   if (typeof name !== 'string') return []

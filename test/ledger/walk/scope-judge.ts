@@ -49,6 +49,8 @@ export class ScopeJudge {
   lastCaller: Caller | null = null
   readonly #networks = new Map<number, Spot>()
   readonly #creators = new Map<string, number | undefined>()
+  /** What an import creates belongs to the member who wrote it, whoever applies it. */
+  readonly #authorsOfImports = new Map<string, number>()
   readonly #narrowingsOfImports = new Map<string, Narrowing | null>()
 
   constructor(private readonly rows: LedgerRows) {}
@@ -60,8 +62,12 @@ export class ScopeJudge {
     const { command, revision } = step
     return () => {
       this.wasByGrants = false
-      if (command.type === 'import.create' && !this.#narrowingsOfImports.has(command.uid))
+      if (command.type === 'import.create' && !this.#narrowingsOfImports.has(command.uid)) {
         this.#narrowingsOfImports.set(command.uid, caller?.narrowing ?? null)
+        if (caller?.isManager === false) this.#authorsOfImports.set(command.uid, caller.id)
+      }
+      const author =
+        command.type === 'import.advance' ? this.#authorsOfImports.get(command.uid) : undefined
       const changes = [...this.rows.changesOf(revision)]
       for (const change of changes) {
         const { action, entity, entityId, before, after, origin } = change
@@ -73,7 +79,7 @@ export class ScopeJudge {
         } else if (before === null) {
           const source =
             command.type === 'network.split' ? `network ${command.id}` : movedFrom(change, changes)
-          const creator = source === null ? origin.userId : this.#creators.get(source)
+          const creator = source === null ? (author ?? origin.userId) : this.#creators.get(source)
           this.#creators.set(`${entity} ${entityId}`, creator)
         }
         if (caller !== null && !PERSONAL.test(entity) && !dropsClientsName(change))

@@ -167,10 +167,14 @@ function namesNetwork(value: unknown): boolean {
 /** Live allocations, which include leases, and holds. A block that contains a network is meant to be used. */
 function claimsIn(reads: Reads): Place[] {
   const networks = networksIn(reads).map(one => ({ ...one, ...networkRange(one) }))
+  // A hold that was deleted with its network keeps its row until it is due.
+  const hidden = reads.vrfs().flatMap(({ id }) => reads.plan.outsideNetworks(id))
+  const networkIds = new Set([...networks, ...hidden].map(({ id }) => id))
   const page = { afterId: 0, limit: ALL }
   return reads
     .allocationPage({ networkId: null, ended: true }, page)
     .filter(({ status, heldUntilMs }) => status === 'allocated' || heldUntilMs !== null)
+    .filter(({ networkId }) => networkIds.has(networkId))
     .filter(
       claim =>
         claim.kind !== 'block' ||

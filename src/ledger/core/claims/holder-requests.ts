@@ -93,7 +93,8 @@ export function noteRepeat(
 
 /** A response that is replayed for an idempotency key tells the client to use the resource, as a repeat does. */
 export function noteReplay(context: Context, command: Command, result: Result): void {
-  const steps = command.type === 'transaction' ? command.steps : [command]
+  const hasSteps = command.type === 'transaction' || command.type === 'bulk'
+  const steps = hasSteps ? command.steps : [command]
   for (const [index, step] of steps.entries()) {
     if (!('holder' in step) || typeof step.holder !== 'string') continue
     const resource = currentResource(context, result, index)
@@ -107,6 +108,8 @@ function currentResource(context: Context, result: Result, step: number): Resour
       const ofStep = result.results[step]
       return ofStep === undefined ? null : currentResource(context, ofStep, 0)
     }
+    case 'bulk':
+      return context.rows.allocation(result.allocations[step]?.id ?? 0)
     case 'allocation':
     case 'block':
       return context.rows.allocation(result.allocation.id)

@@ -131,9 +131,12 @@ export function distribute(
     .find(refused => refused !== null)
   if (overlapping) return overlapping
   const isMerge = context.version >= FORMER_GATEWAY_VERSION && sources.length > plans.length
-  // A merge may drop a gateway, but its result must be able to use the gateway that it gets.
+  // A merge may drop a gateway that DHCP clients do not rely on. Its result must be able to use the gateway that it gets.
   const networkLosingGateway = losingGateways(sources, plans).find(
-    network => !isMerge || plans.some(({ target }) => gatewayOf(target) === gatewayOf(network)),
+    network =>
+      !isMerge ||
+      network.dhcp !== undefined ||
+      plans.some(({ target }) => gatewayOf(target) === gatewayOf(network)),
   )
   if (networkLosingGateway !== undefined)
     return leftOutside(

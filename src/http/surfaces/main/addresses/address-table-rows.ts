@@ -115,7 +115,15 @@ export function ownFields(occupant: Exclude<Occupant, { kind: 'gateway' }>) {
 export const CUSTOM_COLUMN = 'custom_fields.'
 export const plainColumns = Object.keys(ListedAddress.properties).filter(
   name =>
-    !['custom_fields', 'dhcp', 'discovered', 'kept', 'former_gateway', ...labelKeys, 'inherited'].includes(name),
+    ![
+      'custom_fields',
+      'dhcp',
+      'discovered',
+      'kept',
+      'former_gateway',
+      ...labelKeys,
+      'inherited',
+    ].includes(name),
 )
 
 export function listedCsvLine(
