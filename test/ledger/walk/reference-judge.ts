@@ -15,7 +15,7 @@ import type { Reads } from '../../../src/store/index.js'
 import type { Step } from './episode.js'
 import { spansText } from './memory.js'
 import { equipmentOf, networksFromRows, without } from './plan-checks.js'
-import { nodesIn, type Place, referencesIn, seenIn } from './uses.js'
+import { clusterTimeAt, nodesIn, type Place, referencesIn, seenIn } from './uses.js'
 
 /** A range, or the part of a network that lies outside its ranges. */
 type Source = {
@@ -36,7 +36,8 @@ export class ReferenceJudge {
 
   /** Call before the step. @returns what to call after it, which throws if the choice was wrong */
   watch(step: Step): (outcome: Outcome) => void {
-    const { command, version, revision, timeMs } = step
+    const { command, version, revision } = step
+    const timeMs = clusterTimeAt(this.reads, step.timeMs)
     this.events = []
     const isBatch = command.type === 'bulk' || command.type === 'transaction'
     const steps = isBatch ? (command.steps as readonly Command[]) : [command]

@@ -19,7 +19,7 @@ import { isFailure, isMadeAsAggregate, statusOf } from '../../../src/lib/index.j
 import type { Reads } from '../../../src/store/index.js'
 import type { Step } from './episode.js'
 import { ALL } from './plan-checks.js'
-import { nodesIn, type Place, referencesIn, seenIn } from './uses.js'
+import { clusterTimeAt, nodesIn, type Place, referencesIn, seenIn } from './uses.js'
 
 type Image = NonNullable<Change['before']>
 type PlacedChange = Change & { readonly place: Place }
@@ -44,7 +44,7 @@ export function watchChoices(
   if (version < UNUSED_CHOICE_VERSION || command.type in NAMED_ELSEWHERE) return () => {}
   const references = referencesIn(reads)
   const claims = claimsIn(reads)
-  const seen = seenIn(ledger, reads, timeMs)
+  const seen = seenIn(ledger, reads, clusterTimeAt(reads, timeMs))
   const groups = groupsIn(ledger, reads)
   return changes => {
     const named = namedIn(command)

@@ -67,3 +67,8 @@ export function nodesIn(ledger: Ledger): Place[] {
     .flatMap(ip => parseAddress(ip) ?? [])
     .map(({ family, value }) => ({ vrfId: DEFAULT_VRF_ID, family, first: value, last: value }))
 }
+
+/** Sightings have the cluster time, which differs from an entry's timestamp after a clock correction. */
+export function clusterTimeAt(reads: Reads, stampMs: number): number {
+  return stampMs + (reads.cluster()?.time?.addedMs ?? 0)
+}
