@@ -28,7 +28,9 @@ export async function buildSite(
   }
   const make = async (path: string, body: object, idField = 'id'): Promise<Json> => {
     const made = await send('POST', path, body)
-    removals.unshift(['DELETE', `/api/v1/${path}/${made[idField]}`])
+    // The holds of released hosts would outlast a plain deletion.
+    const query = path === 'networks' ? '?with_contents=true' : ''
+    removals.unshift(['DELETE', `/api/v1/${path}/${made[idField]}${query}`])
     return made
   }
   const v4 = `10.${site.n}`
