@@ -336,6 +336,7 @@ function writesWithoutBody(
   return [
     ['applyImport', 'POST', `${importPath}/apply`],
     ['undoImport', 'POST', `${importPath}/undo`],
+    ['confirmData', 'POST', '/api/v1/cluster/confirm-data'],
     ['promoteNode', 'POST', '/api/v1/cluster/nodes/1/promote'],
     ['demoteNode', 'POST', '/api/v1/cluster/nodes/4/demote'],
     ...Object.entries(deletes).map(([route, path]) => [route, 'DELETE', path] as const),

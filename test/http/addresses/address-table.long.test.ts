@@ -116,7 +116,9 @@ t.test('the list follows edits, holds, merges, moves and deletions', async t => 
   apply({ type: 'allocation.release', id: 2, ifRevision: null })
   t.same([await list('state=held'), await list('q=api')], [[V6], []])
   await send('DELETE', 'networks/net-3')
-  t.same(await list('network=::/0'), [])
+  t.match(await send('GET', 'addresses?network=::/0'), {
+    addresses: [{ ip: V6, state: 'held', network: null }],
+  })
 })
 
 t.test('rare matches among many rows come in the same order', async t => {

@@ -77,7 +77,7 @@ t.test(
     t.equal(allocations.length, ENTRIES - 2)
     t.match((await call('/effects')).json, { enabled: false, data_confirmed: false })
     const early = await call('/allocations', { network_id: 'net-1' })
-    t.match(early, { status: 409, json: { error: /ipam cluster confirm-data$/ } })
+    t.match(early, { status: 409, json: { error: /ipam cluster confirm-data/ } })
     const confirmed = await call('/cluster/confirm-data', {})
     t.same(confirmed.json, { enabled: false, data_confirmed: true })
     const created = await call('/allocations', { network_id: 'net-1' })

@@ -81,17 +81,17 @@ for (const [name, file] of Object.entries(LATER_FILES))
   })
 
 t.test('an imported DHCP pool skips a single address, and frees a mentioned range', async t => {
-  const file = 'Subnet,Core A,Spare\n10.1.0.0/24,10.1.0.15,10.1.0.18-19'
+  const file = 'Subnet,Core A,Spare\n10.1.0.0/24,10.1.0.11,10.1.0.13-19'
   const { importer, call, kept } = await start(t, file)
   const before = kept()
-  t.match(importer.import(POOL).rows.at(-1)?.reason, /skips .*0\.15; it frees .*0\.18-10.1.0.19/)
+  t.match(importer.import(POOL).rows.at(-1)?.reason, /skips .*0\.11; it frees .*0\.13-10.1.0.19/)
   importer.undo()
   t.same(kept(), before)
   importer.import(POOL)
   t.has(importer.preview(POOL).rows.at(-1), { result: 'same' })
   const { status, text } = await call('PUT', 'networks/net-1/dhcp', { take_over: true })
   t.ok(status < 300, text)
-  t.same(kept(), ['10.1.0.15'])
+  t.same(kept(), ['10.1.0.11'])
 })
 
 t.test('an address in a range that came first is not kept', async t => {

@@ -77,8 +77,9 @@ const confirmData = defineRoute({
     const cluster = await currentCluster(call)
     const { isUnconfirmed, ...others } = cluster
     const body = Effects.toJson(others)
-    if (!isUnconfirmed) return { status: 200, body }
-    const command = isHeldAndWaiting(cluster)
+    const isHeld = (cluster.commandVersion ?? 1) < RECOVERY_VERSION
+    if (isHeld && !isUnconfirmed) return { status: 200, body }
+    const command = isHeld
       ? ({ type: 'effects.switch', on: cluster.effects !== 'off' } as const)
       : ({ type: 'data.confirm' } as const)
     const { headers } = await submit(call, command, null)
