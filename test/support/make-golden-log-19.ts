@@ -100,7 +100,7 @@ function record(): readonly ApplyEntry[] {
   growth(script, users)
   moves(script, 19)
   movedSites(script, 19)
-  hostSettings(script)
+  hostSettings(script, 21)
   troubles(script)
   rules(script)
   records(script, 19)
