@@ -18,7 +18,8 @@ import { warnOfNewMask } from './reshape-scopes.js'
 
 export function warnOfReshaping(context: CommandContext, reshaping: Reshaping): void {
   const { sources, plans, carry } = reshaping
-  const [before, after] = [sources.map(node => node.network), plans.map(plan => plan.target)]
+  const before = sources.map(node => node.network)
+  const after = plans.map(plan => plan.target)
   warnOfNewMask(context, before, after)
   for (const former of losingGateways(sources, plans)) {
     const ip = formatAddress(former.family, gatewayOf(former) ?? 0n)

@@ -43,7 +43,8 @@ export function createHosts(context: CommandContext, command: Command<'hosts.cre
   const places = chooseSeveral(context, node, names.length)
   if (isFailure(places)) return places
   const { owner = null } = parsed.facts
-  const [lowest, details] = [places[0]?.first as bigint, newDetails(context, parsed.facts)]
+  const lowest = places[0]?.first as bigint
+  const details = newDetails(context, parsed.facts)
   const unfit = checkArrivingHost(context, node, {
     kind: 'address',
     first: lowest,

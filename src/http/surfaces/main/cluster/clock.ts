@@ -22,7 +22,8 @@ const clockStateOf = ({ service }: App) =>
 
 /** When the grace period after an outage ends; null if there is none. */
 function releaseMsOf(app: App): number | null {
-  const [time, nowMs] = [clockStateOf(app), app.nowMs()]
+  const time = clockStateOf(app)
+  const nowMs = app.nowMs()
   const pauseEndMs = pausedEndMs(time, nowMs)
   return pauseEndMs > nowMs ? Math.max(pauseEndMs, graceEndMs(time) ?? 0) : graceEndMs(time)
 }
