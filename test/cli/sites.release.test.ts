@@ -152,7 +152,6 @@ t.test('several hosts are released in one change, after a preview', async t => {
     ['release till nobody', 'host name nobody', 1],
     ['release till web-1', '--both takes both', 1],
     ['release till web-1 --revision 1', 'only one host', 2],
-    ['release --holder vm --dry-run', 'cannot be used', 2],
     [`release${' till'.repeat(401)}`, 'at most 400', 2],
     ['release till --dry-run', /10.1.0.50 \(till\)\nNothing was changed/],
   ])

@@ -5,6 +5,8 @@ export type SoakKind = 'walk' | 'model' | 'simulator' | 'kill' | 'disk-faults'
 /** Add a seed together with the fix, and say in a comment what it found. */
 export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
   walk: [
+    // A restored host kept the name of its deleted site, which the judge of site names did not expect after two renames.
+    212864732,
     // A member deletes a key for updates, which the judge of grants did not know.
     261951754,
     // A merge ends a kept address, which the judge of previews expected to be handed over.

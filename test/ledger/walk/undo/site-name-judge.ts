@@ -27,6 +27,10 @@ export class SiteNameJudge {
       // The undo of a rename is a rename to the former name.
       const newTag = `site=${rename?.after?.site}`
       if (rename !== undefined && !this.#formerTags.delete(newTag)) this.#noteOutlived(newTag)
+      // An object that has ended follows the rename when it is restored.
+      for (const [key, tags] of rename === undefined ? [] : this.#pastTags)
+        if (tags.has(`site=${rename?.before?.site}`))
+          this.#pastTags.set(key, new Set([...tags, newTag]))
       for (const { entity, entityId, action, before, after } of effectsOf(changes)) {
         const key = `${entity} ${entityId}`
         const past = [...(this.#pastTags.get(key) ?? [])]
