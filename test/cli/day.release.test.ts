@@ -184,7 +184,8 @@ t.test('zones and grants follow as answered, and the preview is that of the answ
   }
   const declined = await asked('', 'n')
   t.match(declined, /publish .*vault.office.example.*take {4}access from anna/s)
-  t.equal(declined.match(/warning: .*grant/g)?.length, 1)
+  for (const warning of [/warning: .*no longer covered by 1 grant/g, /warning: .*ends 1 grant/g])
+    t.equal(declined.match(warning)?.length, 1)
   t.match(await asked('y', 'y', 'network add 10.7.1.128/25'), /has changed meanwhile/)
   const agreed = await asked('y', 'y')
   t.match(agreed, /give {4}access to anna: none -> view.*with 1 allocation.*Go on/s)

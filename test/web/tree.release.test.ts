@@ -164,7 +164,18 @@ t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
       await field(name).fill(text)
     await button(page, 'Save').click()
     await button(page, 'Undo').waitFor()
-    t.match(await find('10.3.0.0/24'), { ...kept, vlan_id: 77, vlan: undefined, tags: ['blue'] })
+    t.match(await find('10.3.0.0/24'), {
+      ...kept,
+      gateway_name: undefined,
+      vlan_id: 77,
+      vlan: undefined,
+      tags: ['blue'],
+    })
+    t.match(
+      await world.get('api/v1/allocations?hostname=rtr'),
+      [{ status: 'allocated' }],
+      'the former router stays',
+    )
   })
 
   await t.test('addresses outside every network have a row', async t => {

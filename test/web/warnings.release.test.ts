@@ -72,6 +72,8 @@ t.test('warnings and held addresses in the console', { skip: noBrowser }, async 
     await page.locator('.panel').getByRole('button', { name: 'Edit' }).click()
     await page.locator('.panel [name="mac_address"]').fill(macOf(99))
     await button(page, 'Save').click()
+    await page.getByLabel('The device is gone').check()
+    await button(page, 'Save').click()
     await warnings(page)
       .getByText(`${macOf(11)} was told that it may use 10.0.0.11`)
       .waitFor()
