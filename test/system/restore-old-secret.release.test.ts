@@ -150,7 +150,11 @@ t.test('a single node gets a secret of its own, also after an interrupted restor
   for (const name of ['restoring', 'restoring.db', 'secret.new'])
     writeFileSync(join(directory, name), '')
   const { text } = await restore(directory, '--json', ...oldSecrets('first', 'second'))
-  t.has(JSON.parse(text), { sealed_anew: 5, sealed_unreadable: 0 })
+  // The text also has the notes that follow on standard error.
+  t.has(JSON.parse(text.slice(0, text.lastIndexOf('}') + 1)), {
+    sealed_anew: 5,
+    sealed_unreadable: 0,
+  })
   const secret = readFileSync(join(directory, 'secret'), 'utf8')
   t.notMatch(secret, secretOf(''))
 
