@@ -205,7 +205,10 @@ t.test(
       t.has(await harness.call('POST', '/api/v1/zones/lab.example/records', { name, type, data }), {
         status: 201,
       })
-    const free = '20-21 23-24 26-26 28-29 34-35 37-39 41-44 46-49'
+    // This leaves 10.0.0.42 as a former gateway.
+    for (const gateway of ['10.0.0.42', '10.0.0.22'])
+      await harness.call('PATCH', '/api/v1/networks/net-1', { gateway })
+    const free = '20-21 23-24 26-26 28-29 34-35 37-39 41-41 43-44 46-49'
     const poolsByFilter = {
       '': `${free} 100-109 111-120`,
       'tags=lab': free,

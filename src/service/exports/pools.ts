@@ -8,6 +8,7 @@ import {
   isImportedLease,
   isUnheld,
   type Network,
+  type Reservation,
   usableRange,
 } from '../../ledger/index.js'
 import { IMPORTED_TAG } from '../../lib/index.js'
@@ -69,11 +70,16 @@ function* dynamicStretches(reads: Reads, network: Network, range: AddressRange):
     for (const occupant of page) {
       const allocation = occupant.kind === 'allocation' ? occupant.allocation : null
       if (allocation && (isDhcpLease(allocation) || isImportedLease(allocation))) continue
-      if (occupant.kind === 'reservation' && isUnheld(occupant.reservation)) continue
+      if (occupant.kind === 'reservation' && staysInPool(occupant.reservation)) continue
       const taken = rangeOfOccupant(occupant)
       if (taken.first > first) yield { first, last: taken.first - 1n }
       if (taken.last >= first) first = taken.last + 1n
     }
   }
   if (first <= last) yield { first, last }
+}
+
+/** A former gateway, or an address that an imported file mentions on its own, probably belongs to a fixed device. */
+function staysInPool(reservation: Reservation): boolean {
+  return isUnheld(reservation) && reservation.mentionedAs !== 'address'
 }

@@ -34,10 +34,13 @@ const REMOVE_FORCED = 19
 /** `member.add` of a node at the same address as the one that it replaces. */
 const ADD_IN_PLACE = 171
 /** `allocation.create`, `allocation.release` and `allocation.update` with `force`. */
-const [CREATE_FORCED, RELEASE_FORCED, UPDATE_FORCED] = [270, 271, 269]
+const CREATE_FORCED = 270
+const RELEASE_FORCED = 271
+const UPDATE_FORCED = 269
 
 /** `allocation.create` with `permanent`, and with both `permanent` and `force`. */
-const [CREATE_PERMANENT, CREATE_PERMANENT_FORCED] = [298, 299]
+const CREATE_PERMANENT = 298
+const CREATE_PERMANENT_FORCED = 299
 
 const types = new Map<number, Command['type']>(
   Object.entries(commandTable).map(([type, { code }]) => [code, type as Command['type']]),
