@@ -269,3 +269,18 @@ export const STALE_VALUE_VERSION = 21
 
 /** From this version, a former gateway is not freed: a named router stays as a host, and automatic choice skips any other. */
 export const FORMER_GATEWAY_VERSION = 21
+
+/** From this version, a host keeps its site and tenant unless a command names them, or the command is refused. */
+export const KEPT_LABELS_VERSION = 21
+
+/** From this version, zones follow a network that grows or moves, if the caller may change them. */
+export const ZONES_FOLLOW_VERSION = 21
+
+/** From this version, masks, sites, aggregates and custom field definitions keep what a NetBox client wrote. */
+export const READ_BACK_VERSION = 21
+
+/** From this version, labels that differ in their symbols, such as the tenants `C#` and `C++`, are different labels. */
+export const DISTINCT_LABELS_VERSION = 21
+
+/** From this version, an imported row is refused if its object has changed since the file was exported. */
+export const EDITED_EXPORT_VERSION = 21
