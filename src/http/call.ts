@@ -34,6 +34,8 @@ export class Call implements Client {
    * request names no network by its CIDR. The hash for the Idempotency-Key is computed from these original values.
    */
   inputWithCidrs: { readonly vrf: unknown; readonly body?: unknown } | null = null
+  /** Set for a retry whose expiry time has passed since the first attempt. */
+  acceptsPastExpiry = false
   #language: Language | null = null
 
   constructor(
@@ -65,6 +67,11 @@ export class Call implements Client {
   /** The default timeout, or the one from the Request-Timeout header. */
   get timeoutMs(): number {
     return this.access.timeoutMs
+  }
+
+  /** The time that an expiry in this request must come after. */
+  get expiryAfterMs(): number {
+    return this.acceptsPastExpiry ? 0 : this.app.nowMs()
   }
 
   get address(): string | null {

@@ -24,8 +24,9 @@ import {
 } from './request/query.js'
 import type { Shown } from './request/read-only-fields.js'
 import { applyRequestTimeout } from './request/request-headers.js'
+import { retryWithPastExpiry } from './request/retries.js'
 import { SafetyParameters } from './request/safety-parameters.js'
-import { answerOf, type Route } from './route.js'
+import { type Answer, answerOf, type Route } from './route.js'
 import { withFieldWarnings, withWarnings } from './warnings/warnings.js'
 
 export class Endpoint {
@@ -99,10 +100,14 @@ export class Endpoint {
       const body = pendingBody === null ? undefined : await pendingBody
       const fieldLookup = this.#cidrs?.replaceInFields(call, query, body)
       if (fieldLookup) await fieldLookup
-      const answer = await (call.isDryRun ? answerUnderDryRunPrefix : answerOf)(this.route, call, {
-        query,
-        body,
-      })
+      const handle = () =>
+        (call.isDryRun ? answerUnderDryRunPrefix : answerOf)(this.route, call, { query, body })
+      let answer: Answer | null
+      try {
+        answer = await handle()
+      } catch (error) {
+        answer = await retryWithPastExpiry(call, error, handle)
+      }
       if (answer === null) return
       const { warnings } = call.access
       const addWarnings = call.surface.givesWarnings ? withWarnings : withFieldWarnings

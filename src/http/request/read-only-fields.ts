@@ -6,6 +6,7 @@ import { ApiError, invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import { answerOf, type Route } from '../route.js'
 import { type PlacementFields, placementFieldsOf, repeatedPlacement } from './placement-fields.js'
+import { isRetry } from './retries.js'
 
 type Json = { readonly [field: string]: unknown }
 
@@ -66,9 +67,11 @@ export async function dropUnchangedReadOnlyFields(
       !isUnchanged(field, body, current),
   )
   const readOnly = differing.filter(field => !Object.hasOwn(requestSchema.properties ?? {}, field))
-  if (readOnly.length > 0) throw readOnlyError(body, readOnly)
+  // The first attempt of a retried request has itself changed fields such as `revision`.
+  if (readOnly.length > 0 && !(await isRetry(call))) throw readOnlyError(body, readOnly)
+  const invalid = differing.filter(field => !readOnly.includes(field))
   const remainingEntries = Object.entries(body).filter(
-    ([field]) => !fields.includes(field) || differing.includes(field),
+    ([field]) => !fields.includes(field) || invalid.includes(field),
   )
   const changed = remainingEntries.map(([field, value]) => [
     field,

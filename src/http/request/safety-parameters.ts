@@ -48,9 +48,9 @@ export class SafetyParameters {
     for (const item of Array.isArray(sent) ? sent : [sent]) {
       if (!isObject(item)) continue
       for (const name of Object.keys(item)) {
-        if (!SAFETY_NAME.test(name)) continue
-        const isRead = item[name] !== null && this.#isInBody(name)
-        if (!isRead) this.#checkUnreadField(name, item[name], query)
+        // In a field that the schema declares, null means unset, as it does in every other optional field.
+        const isUnread = SAFETY_NAME.test(name) && !this.#isInBody(name)
+        if (isUnread) this.#checkUnreadField(name, item[name], query)
       }
     }
   }

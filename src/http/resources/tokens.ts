@@ -125,9 +125,9 @@ function requireCidr(text: string): string {
 }
 
 /** @throws ApiError 422 */
-function expiryOf({ app }: Call, { expires_at: text }: Static<typeof NewPermanentToken>) {
+function expiryOf(call: Call, { expires_at: text }: Static<typeof NewPermanentToken>) {
   if (text === undefined || text === null) return { ttlMs: null }
-  return tokenExpiry(app, parseFutureTime('expires_at', text, app.nowMs()))
+  return tokenExpiry(call.app, parseFutureTime('expires_at', text, call.expiryAfterMs))
 }
 
 /** The error for a retried request: only the first response contained the token. */

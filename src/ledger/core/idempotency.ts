@@ -12,7 +12,7 @@ export function replayIdempotentOutcome(
   key: IdempotencyKey,
   revision: number,
 ): Outcome | null {
-  // `scopeHash` covers the user, method, path and key; `requestHash` covers the body and If-Match.
+  // `scopeHash` covers the user, method, path and key; `requestHash` covers the query, body and If-Match.
   const record = rows.idempotencyRecord(key.scopeHash)
   if (record === null) return null
   if (record.requestHash === key.requestHash) return { ...record.outcome, revision }

@@ -284,3 +284,6 @@ export const DISTINCT_LABELS_VERSION = 21
 
 /** From this version, an imported row is refused if its object has changed since the file was exported. */
 export const EDITED_EXPORT_VERSION = 21
+
+/** From this version, the query is part of the request that is stored under an Idempotency-Key. */
+export const RETRY_QUERY_VERSION = 21

@@ -14,6 +14,13 @@ const FIELDS = [
   { if_contents: null },
 ]
 
+const DRY_RUN_FIELD = /"dry_run":\{/
+
+function resolved(document: OpenApiDocument, schema: unknown): unknown {
+  const name = Object(schema).$ref?.split('/').at(-1)
+  return name === undefined ? (schema ?? null) : document.components.schemas[name]
+}
+
 t.test('every write route previews or refuses a request that mentions them', async t => {
   const { admin } = await startScoped(t)
   const document: OpenApiDocument = (await admin('GET /openapi.json')).json
@@ -49,7 +56,9 @@ t.test('every write route previews or refuses a request that mentions them', asy
           sent: { ...Object(body), ...field },
         })),
       ]
+      const declaresDryRun = DRY_RUN_FIELD.test(JSON.stringify(resolved(document, content?.schema)))
       for (const { query, sent } of requests) {
+        if (declaresDryRun && Object(sent).dry_run === null) continue
         const { status, text } = await admin(
           `${method.toUpperCase()} ${url}?${[...required, query].join('&')}`,
           sent,
@@ -118,9 +127,13 @@ t.test('the deletion of a site', async t => {
   t.equal(await tryDeletion('', `${'['.repeat(100_000)}${']'.repeat(100_000)}`), 'deleted')
 })
 
-t.test('other parameters may be empty, and `dry_run: false` makes the change', async t => {
-  const { admin } = await startScoped(t)
-  t.equal((await admin('POST networks', { cidr: '172.16.0.0/24', dry_run: false })).status, 201)
-  t.equal((await admin('DELETE networks/net-4?to_parent=&with_contents')).status, 204)
-  t.equal((await admin('DELETE session?dry_run=false&other')).status, 204)
-})
+t.test(
+  'other parameters may be empty, and `dry_run: false` or `null` makes the change',
+  async t => {
+    const { admin } = await startScoped(t)
+    t.equal((await admin('POST networks', { cidr: '172.16.0.0/24', dry_run: false })).status, 201)
+    t.equal((await admin('POST networks', { cidr: '172.17.0.0/24', dry_run: null })).status, 201)
+    t.equal((await admin('DELETE networks/net-4?to_parent=&with_contents')).status, 204)
+    t.equal((await admin('DELETE session?dry_run=false&other')).status, 204)
+  },
+)

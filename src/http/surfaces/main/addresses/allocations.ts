@@ -296,7 +296,7 @@ const bulk = defineRoute({
     412: { description: 'The revision in the request is out of date.', schema: schemas.ErrorBody },
   },
   handle: async (call, { body }) => {
-    const command = bulkCommand(body, call.app.nowMs())
+    const command = bulkCommand(body, call.expiryAfterMs)
     await requireStepPermissions(call, command.steps)
     await refuseAmbiguousSteps(call, body.steps)
     const { result, headers } = await submitForHosts(call, command, body)

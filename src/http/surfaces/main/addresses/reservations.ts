@@ -101,7 +101,10 @@ const updateReservation = defineRoute({
   answers: { 200: { description: 'The reservation.', schema: Reservation.schema } },
   handle: async (call, { body }) => {
     const target = { id: call.param('id'), ifRevision: ifMatchRevision(call) }
-    const command = reservationUpdateCommand(target, body, { nowMs: call.app.nowMs(), prefix: '' })
+    const command = reservationUpdateCommand(target, body, {
+      nowMs: call.expiryAfterMs,
+      prefix: '',
+    })
     const { result, headers } = await submit(call, command, body)
     return reservationAnswer(call, expectResult(result, 'reservation').reservation, 200, headers)
   },

@@ -117,8 +117,8 @@ export function planSteps(
       planned.push(plan(step, `steps[${index}].${Object.keys(step)[0]}.`))
     } catch (error) {
       if (!(error instanceof ApiError)) throw error
-      const { status, reason, message, fields } = error
-      throw new ApiError(status, reason, message, { ...fields, step: index })
+      const { status, reason, message, fields, why } = error
+      throw new ApiError(status, reason, message, { ...fields, step: index }).withWhy(why)
     }
   }
   return planned

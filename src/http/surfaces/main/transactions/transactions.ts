@@ -84,7 +84,7 @@ async function submitSteps(
     retriesMax: mayBeOutdated ? RETRIES_MAX : 0,
     plan: async part => {
       if (readsState) await call.awaitLinearizableRead()
-      const plan = new TransactionPlan(planSteps(steps, call.view.reads, call.app.nowMs()))
+      const plan = new TransactionPlan(planSteps(steps, call.view.reads, call.expiryAfterMs))
       await requireStepPermissions(call, plan.commands)
       await refuseAmbiguousSteps(call, steps)
       if (part === 0) call.access.warn(await readDroppedLabels(call, mergedByNetwork(patches)))

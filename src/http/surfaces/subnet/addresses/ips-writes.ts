@@ -106,7 +106,7 @@ const reserveIp = defineRoute({
       vrf: DEFAULT_VRF_NAME,
       ip,
       reason: body.reason || null,
-      expiresMs: until ? parseFutureTime('reserved_until', until, call.app.nowMs()) : null,
+      expiresMs: until ? parseFutureTime('reserved_until', until, call.expiryAfterMs) : null,
     } as const
     const submitted = await submit(call, command, body)
     const { reservation } = expectResult(submitted.result, 'reservation')
