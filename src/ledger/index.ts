@@ -11,7 +11,11 @@ export { refusePrincipal } from './core/access/principal.js'
 export { type Allowance, highestLevel, Rights, type Visible } from './core/access/rights.js'
 export { isSignedInAdmin, rightsOfPrincipal } from './core/access/token-limits.js'
 export * from './core/allocation-facts.js'
-export { missingRequiredFields, VALUE_CHARACTERS_MAX } from './core/catalogue/custom-values.js'
+export {
+  isDate,
+  missingRequiredFields,
+  VALUE_CHARACTERS_MAX,
+} from './core/catalogue/custom-values.js'
 export * from './core/catalogue/details.js'
 export * from './core/catalogue/entities.js'
 export type { SiteChange } from './core/catalogue/site-changes.js'

@@ -21,6 +21,8 @@ import {
   wholeNumber,
 } from './fields.js'
 import { NO_GROUPS_MESSAGE } from './inventory/inventory-stubs.js'
+import { byChoice } from './lists/field-filters.js'
+import { eachValue } from './lists/filter-values.js'
 import { absentFilters, byText } from './lists/filters.js'
 import { objectRoutes } from './object-routes.js'
 import {
@@ -35,6 +37,8 @@ const LINE_CHARACTERS_MAX = 200
 const groupField = refusedField(Type.Null(), NO_GROUPS_MESSAGE)
 
 /** Six hexadecimal digits, as in NetBox. A leading `#` is accepted. */
+const SITE_STATUSES = ['planned', 'staging', 'active', 'decommissioning', 'retired']
+
 const color: Field<string | null> = {
   ...text(7),
   read: (value, context) => {
@@ -61,7 +65,12 @@ export const tagKind = defineCatalogueKind({
   counts: ['tagged_items'],
   brief: ['color'],
   storedFields: storedFieldsOf.tag,
-  filters: { color: byText(entry => (entry.color ?? DEFAULT_TAG_COLOR).slice(1)) },
+  filters: {
+    color: {
+      ...byText(entry => (entry.color ?? DEFAULT_TAG_COLOR).slice(1).toLowerCase()),
+      parse: eachValue(colorText),
+    },
+  },
   show: entry => ({
     color: (entry.color ?? DEFAULT_TAG_COLOR).slice(1),
     object_types: [],
@@ -97,7 +106,7 @@ export const siteKind = defineCatalogueKind({
   noun: 'Site',
   nouns: 'Sites',
   fields: {
-    status: choice(['planned', 'staging', 'active', 'decommissioning', 'retired']),
+    status: choice(SITE_STATUSES),
     region: groupField,
     group: groupField,
     tenant: referenceField('tenant'),
@@ -119,7 +128,7 @@ export const siteKind = defineCatalogueKind({
   ],
   storedFields: storedFieldsOf.site,
   filters: {
-    status: byText(({ details }) => statusOf(details?.tags ?? [])),
+    status: byChoice(({ details }) => statusOf(details?.tags ?? []), SITE_STATUSES, 'status'),
     ...referenceFilters<CatalogueEntry>(['tenant'], ({ details }) => details?.tags ?? []),
     ...absentFilters(['region', 'group', 'asn']),
   },
@@ -169,3 +178,10 @@ export const rirRoutes = () =>
     slug: 'rfc-1918',
     is_private: true,
   })
+
+/** @throws WrongValue */
+function colorText(text: string): string {
+  const [, digits] = /^#?([\da-f]{6})$/i.exec(text) ?? []
+  if (digits === undefined) throw new WrongValue('Enter six hexadecimal digits, such as 2196f3.')
+  return digits.toLowerCase()
+}

@@ -7,6 +7,7 @@ import {
   type Cidr,
   explainInvalidAddress,
   type Family,
+  formatCidr,
   lastAddress,
   type Network,
   parseAddress,
@@ -15,6 +16,7 @@ import {
 import { isFailure } from '../../../lib/index.js'
 import { WrongValue } from './errors.js'
 import { type Field, readOnlyField } from './fields.js'
+import { eachValue } from './lists/filter-values.js'
 import { byPredicate, type Filter } from './lists/filters.js'
 
 /** An address with a prefix length, such as 10.20.0.7/24. */
@@ -108,17 +110,33 @@ export function inTreeOrder(cidrs: readonly Cidr[]): readonly Cidr[] {
   return [...bySortKey.keys()].sort().map(key => bySortKey.get(key) as Cidr)
 }
 
+/** Parses an address without a mask as a /32 or /128. @throws WrongValue */
+export function cidrOrAddressOf(text: string): Cidr {
+  return text.includes('/') ? cidrOf(text) : singleAddressOf(text)
+}
+
 /**
- * Compares parsed CIDRs, so notation does not matter. As in NetBox, a CIDR that is invalid or has host bits set matches
- * nothing.
+ * Compares parsed CIDRs, so notation does not matter. As in NetBox, a CIDR with host bits matches nothing, because
+ * clients look a prefix up before they create it. Its negation would match everything, and is refused.
  */
-export const prefixFilter: Filter<Network> = byPredicate(
-  wanted => {
-    const cidr = parseCidr(wanted)
-    const address = parseAddress(wanted.split('/')[0] ?? '')
-    if (isFailure(cidr) || address?.value !== cidr.first) return () => false
-    return network => network.prefixLength === cidr.prefixLength && isWithin(network, cidr)
-  },
-  // The sort key ignores the VRF.
-  network => cidrSortKey(0, network),
-)
+export const prefixFilter: Filter<Network> = {
+  ...byPredicate(
+    wanted => {
+      const cidr = cidrOf(wanted)
+      if (hasHostBits(wanted)) return () => false
+      return network => network.prefixLength === cidr.prefixLength && isWithin(network, cidr)
+    },
+    // The sort key ignores the VRF.
+    network => cidrSortKey(0, network),
+  ),
+  parse: eachValue((text, _context, isNegated) => {
+    const cidr = formatCidr(cidrOrAddressOf(text))
+    if (!hasHostBits(text)) return cidr
+    if (isNegated) throw new WrongValue(`It has host bits set; did you mean ${cidr}?`)
+    return text.trim()
+  }),
+}
+
+function hasHostBits(text: string): boolean {
+  return parseAddressWithMask(text).value !== cidrOrAddressOf(text).first
+}

@@ -8,19 +8,26 @@ import type { Body } from './bodies.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
 import { type Field, optionsOf, readOnlyField, text } from './fields.js'
+import { customFieldFilter } from './lists/field-filters.js'
+import { withParsedValues } from './lists/filter-values.js'
 import {
   absentFilters,
   byNumber,
   bySearch,
   byText,
   byTime,
-  type Filter,
   type FilterTable,
   matcher,
 } from './lists/filters.js'
 import type { ListQuery } from './lists/query.js'
 import type { ShownKind, StoredObject } from './object-kind.js'
-import { plainEntries, presentPlainTags, slugsOf, tagListField } from './tag-references.js'
+import {
+  plainEntries,
+  presentPlainTags,
+  slugParser,
+  slugsOf,
+  tagListField,
+} from './tag-references.js'
 
 const DESCRIPTION_CHARACTERS_MAX = 4096
 const COMMENTS_CHARACTERS_MAX = 1000
@@ -141,6 +148,7 @@ export function filtersOf(kind: ShownKind): FilterTable<StoredObject> {
     description: byText((item, context) => common(item, context).description),
     tag: {
       ...byText((item, context) => slugsOf(common(item, context).tags, context)),
+      parse: slugParser(null),
       requiresAll: true,
     },
     tag_id: {
@@ -156,7 +164,21 @@ export function filtersOf(kind: ShownKind): FilterTable<StoredObject> {
   }
 }
 
-/** Builds the predicate for the query's filters. @throws ApiError 400 for an unknown filter, even an empty one */
+/** Parses each filter's values as the type of its field. @throws ApiError 400 */
+export function parseFilters(
+  kind: ShownKind,
+  query: ListQuery,
+  context: Context,
+): Promise<ListQuery> {
+  const table = filtersOf(kind)
+  return withParsedValues(query, name => filterNamed(kind, table, name, context), context)
+}
+
+/**
+ * Builds the predicate for the query's filters.
+ * @param query from `parseFilters`
+ * @throws ApiError 400 for an unknown filter, even an empty one
+ */
 export function matcherOf(kind: ShownKind, query: ListQuery, context: Context) {
   const table = filtersOf(kind)
   const lookUpFilter = (name: string) => filterNamed(kind, table, name, context)
@@ -177,16 +199,5 @@ function filterNamed(
   const definition = definitionsFor(kind.customFieldsOf, context).find(
     ({ fieldName }) => fieldName === field,
   )
-  const logic = definition?.details?.customFields.filter_logic
-  if (logic === 'disabled') return undefined
-  const type = definition?.fieldType
-  const textKind = logic === 'loose' && type === 'text' ? 'loose-text' : 'text'
-  const filter: Filter<StoredObject> = {
-    kind: type === 'number' ? 'number-text' : textKind,
-    read: (item, context) => {
-      const { customFields } = kind.common(item, context)
-      return Object.hasOwn(customFields, field) ? String(customFields[field]) : null
-    },
-  }
-  return filter
+  return customFieldFilter(kind, field, definition)
 }

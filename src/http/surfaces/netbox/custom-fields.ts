@@ -28,6 +28,7 @@ import {
   wholeNumber,
 } from './fields.js'
 import { NO_CHOICE_SETS_MESSAGE } from './inventory/inventory-stubs.js'
+import { byChoice } from './lists/field-filters.js'
 import { byFlag, byNumber, byText } from './lists/filters.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
@@ -142,7 +143,7 @@ export const customFieldKind = defineKind({
   brief: ['name'],
   filters: {
     name: byText(({ newest }: MergedField) => newest.fieldName),
-    type: byText(({ newest }: MergedField) => nameOfType(newest)),
+    type: byChoice(({ newest }: MergedField) => nameOfType(newest), Object.keys(types)),
     label: byText(({ newest }: MergedField) => newest.details?.title ?? ''),
     required: byFlag(({ newest }: MergedField) => newest.isRequired),
     object_type: byText(({ newest }: MergedField, context) => objectTypesOf(newest, context)),

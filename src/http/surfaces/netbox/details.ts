@@ -4,7 +4,10 @@
 import type { CustomFields, DetailChanges, Details } from '../../../ledger/index.js'
 import { type StoredFieldDefaults, storedFieldChanges, tagsAfter } from '../../../lib/index.js'
 import { mergeBuiltInFields } from './built-in-fields.js'
-import { byFlag, byNumber, byText, type Filter, type FilterTable } from './lists/filters.js'
+import { decimalText, eachValue } from './lists/filter-values.js'
+import { byFlag, byNumber, byText, type FilterTable } from './lists/filters.js'
+
+const COORDINATES: readonly string[] = ['latitude', 'longitude']
 
 type Input = {
   readonly tags?: readonly string[] | undefined
@@ -55,8 +58,10 @@ export function storedFieldFilters<Item extends { readonly details: Details | nu
   const filters = Object.entries(storedFields).map(([field, defaultValue]) => {
     const read = ({ details }: Item) => details?.customFields[field] ?? defaultValue
     if (typeof defaultValue === 'boolean') return [field, byFlag<Item>(item => read(item) === true)]
+    if (COORDINATES.includes(field))
+      return [field, { ...byNumber<Item>(read), parse: eachValue(decimalText) }]
     const by = typeof defaultValue === 'number' ? byNumber : byText
-    return [field, by(read as Filter<Item>['read'])]
+    return [field, by<Item>(read)]
   })
   return Object.fromEntries(filters)
 }

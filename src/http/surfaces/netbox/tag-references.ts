@@ -4,7 +4,9 @@
 
 import { Type } from '@sinclair/typebox'
 import { type EntryKey, isPlain, type ReferenceKey, referencePaths } from '../../../lib/index.js'
+import { prepareTagUses } from '../../../service/index.js'
 import {
+  allEntriesOf,
   type CatalogueEntry,
   entriesOf,
   entryNamed,
@@ -13,7 +15,15 @@ import {
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
 import { choice, type Field, readOnlyField } from './fields.js'
-import { absentFilters, byNumber, byText, type FilterTable } from './lists/filters.js'
+import { byChoice } from './lists/field-filters.js'
+import { slugsFor } from './lists/filter-values.js'
+import {
+  absentFilters,
+  byNumber,
+  byText,
+  type FilterTable,
+  type ValueParser,
+} from './lists/filters.js'
 
 const TAG_PATH = 'extras/tags'
 /** NetBox's default tag color. */
@@ -106,7 +116,7 @@ const groupsByKey: { readonly [Key in ReferenceKey]?: readonly string[] } = {
   site: ['region', 'site_group', 'location'],
 }
 
-/** Two filters per key: for example, `tenant` matches the slug and `tenant_id` the id. */
+/** Two filters per key: for example, `tenant` matches the slug or name and `tenant_id` the id. */
 export function referenceFilters<Item = Tagged>(
   keys: readonly ReferenceKey[],
   tagsOf: (item: Item) => readonly string[] = item => (item as Tagged).tags,
@@ -114,7 +124,13 @@ export function referenceFilters<Item = Tagged>(
   const filters = keys.map(key => {
     const linked = (item: Item, context: Context) => linkedEntry(tagsOf(item), key, context)
     return [
-      [key, byText<Item>((item, context) => linked(item, context)?.slug ?? null)],
+      [
+        key,
+        {
+          ...byText<Item>((item, context) => linked(item, context)?.slug ?? null),
+          parse: slugParser(key),
+        },
+      ],
       [`${key}_id`, byNumber<Item>((item, context) => linked(item, context)?.id ?? null)],
     ]
   })
@@ -122,10 +138,43 @@ export function referenceFilters<Item = Tagged>(
   return { ...absentFilters(groups), ...Object.fromEntries(filters.flat()) }
 }
 
+/** Lets a filter take the name of a tag, tenant, site, role or RIR in place of its slug. */
+export function slugParser(key: EntryKey): ValueParser {
+  return async (values, context) => {
+    const { call, reads } = context
+    await prepareTagUses(call.access)
+    // Most values are the slug of an existing entry, which can be told without reading all entries.
+    const isKnownSlug = (text: string): boolean => {
+      const tag = key === null ? text : `${key}=${text}`
+      const exists = reads.catalogue().tagNamed(tag) !== null || reads.tagUses().count(tag) > 0
+      return exists && entryNamed(tag, context).slug === text
+    }
+    const others = values.filter(text => !isKnownSlug(text))
+    const slugs = await slugsFor(others, () => allEntriesOf(key, context), context)
+    return [...values.filter(isKnownSlug), ...slugs]
+  }
+}
+
+/** A client may look for any scope that NetBox has, although only sites are stored. */
+const SCOPE_TYPES = [
+  ...[
+    SITE_SCOPE_TYPE,
+    'dcim.region',
+    'dcim.sitegroup',
+    'dcim.location',
+    'dcim.rack',
+    'dcim.rackgroup',
+  ],
+  ...['virtualization.cluster', 'virtualization.clustergroup'],
+]
+
 /** The filters for the scope of a prefix or VLAN group. */
 export function scopeFilters<Item>(tagsOf: (item: Item) => readonly string[]): FilterTable<Item> {
   return {
-    scope_type: byText((item, context) => presentScope(tagsOf(item), context).scope_type),
+    scope_type: byChoice(
+      (item, context) => presentScope(tagsOf(item), context).scope_type,
+      SCOPE_TYPES,
+    ),
     scope_id: byNumber((item, context) => presentScope(tagsOf(item), context).scope_id),
   }
 }

@@ -20,12 +20,17 @@ function isDay(text: string): boolean {
   return new Date(`${text}T00:00:00Z`).toJSON()?.split('T')[0] === text
 }
 
+/** @throws WrongValue */
+export function dayText(text: string): string {
+  if (isDay(text)) return text
+  throw new WrongValue('Enter a valid date, such as 2030-01-31.')
+}
+
 export const dayField: Field<string | null> = {
   ...timeText,
   read: (value, context) => {
     const input = timeText.read(value, context)
-    if (input === null || isDay(input)) return input
-    throw new WrongValue('Enter a valid date, such as 2030-01-31.')
+    return input === null ? null : dayText(input)
   },
 }
 

@@ -229,7 +229,7 @@ function checkOption(field: string, value: Value, options: readonly string[]): R
 }
 
 /** Uses the proleptic Gregorian calendar (ISO 8601). */
-function isDate(value: Value): boolean {
+export function isDate(value: Value): boolean {
   const parts = /^(\d{4})-(\d{2})-(\d{2})$/.exec(String(value))
   if (parts === null) return false
   const [year = 0, month = 0, day = 0] = parts.slice(1).map(Number)

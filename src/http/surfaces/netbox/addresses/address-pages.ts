@@ -5,6 +5,9 @@ import { type Allocation, type Cidr, type Network, networkRange } from '../../..
 import { allocationsAfter, upToLimit, visitInSlices } from '../../../../service/index.js'
 import { cidrOf, parseCidrSortKey, singleAddressOf } from '../cidr-fields.js'
 import type { Context } from '../context.js'
+import { WrongValue } from '../errors.js'
+import { integerText } from '../lists/filter-values.js'
+import { byPredicate, type Filter } from '../lists/filters.js'
 import type { Page, Window } from '../lists/lists.js'
 import type { ListQuery } from '../lists/query.js'
 import { requestedVrfIds } from '../networks/vrf-references.js'
@@ -22,7 +25,7 @@ export async function candidateAddresses(
   filters: ListQuery['filters'],
 ): Promise<Iterable<Allocation | null>> {
   const vrfIds = requestedVrfIds(context, filters)
-  const cidrs = requestedCidrs(filters)
+  const cidrs = requestedCidrs(filters, context)
   const groups = cidrs === null ? [...(await addressTerms(filters, context))] : []
   if (groups.length > 0 && filters.has('vrf_id'))
     groups.push(vrfIds.map(id => ({ type: 'vrf', id })))
@@ -31,9 +34,32 @@ export async function candidateAddresses(
 }
 
 /** The CIDRs that the filters restrict the list to, or null if there are none. @throws WrongValue */
-function requestedCidrs(filters: ListQuery['filters']): readonly Cidr[] | null {
-  const addresses = filters.get('address')?.map(singleAddressOf)
-  return addresses ?? filters.get('parent')?.map(cidrOf) ?? null
+function requestedCidrs(filters: ListQuery['filters'], context: Context): readonly Cidr[] | null {
+  return (
+    filters.get('address')?.map(singleAddressOf) ??
+    filters.get('parent')?.map(cidrOf) ??
+    filters.get('prefix_id')?.map(id => prefixWithId(id, context)) ??
+    null
+  )
+}
+
+/** The addresses inside a prefix, in its VRF. NetBox ignores this filter, but Foreman sends it. */
+export const prefixIdFilter: Filter<Allocation> = byPredicate((id, context) => {
+  const prefix = prefixWithId(id, context)
+  const range = networkRange(prefix)
+  return ({ vrfId, family, first }) =>
+    vrfId === prefix.vrfId &&
+    family === prefix.family &&
+    range.first <= first &&
+    first <= range.last
+})
+
+/** An unknown prefix is refused, because a client would take an empty list to mean that an address is free. */
+function prefixWithId(id: string, { reads }: Context): Network {
+  const network = reads.network(Number(integerText(id)))
+  if (network === null || network.isOutside)
+    throw new WrongValue('There is no prefix with this id.')
+  return network
 }
 
 /** The addresses that may match the filters, in id order, starting at id `from`. */

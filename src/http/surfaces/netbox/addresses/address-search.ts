@@ -22,6 +22,7 @@ import {
 } from '../../../../service/index.js'
 import { withSignal } from '../../../call-signal.js'
 import { allEntriesOf } from '../../../commands/catalogue-entries.js'
+import { parseDecimal } from '../../../request/filter-values.js'
 import { cidrOf } from '../cidr-fields.js'
 import type { Context } from '../context.js'
 import { splitSuffix } from '../lists/filters.js'
@@ -112,7 +113,10 @@ function fieldTerms(name: string, text: string, suffix: string, { reads }: Conte
   if (TEXT_FIELDS.includes(name)) terms.push({ type: 'text', text })
   const logic = reads.catalogue().customFieldNamed('ip', name)?.details?.customFields.filter_logic
   const isWholeValue = suffix === 'ie' || (suffix === '' && logic !== 'loose')
-  if (isWholeValue) return [...terms, { type: 'field', name, value: text }]
+  // The text 1.50 also finds the number 1.5.
+  const spellings = new Set([text, String(parseDecimal(text) ?? text)])
+  if (isWholeValue)
+    return [...terms, ...Array.from(spellings, value => ({ type: 'field', name, value }) as const)]
   const mayBeUnsearchable =
     builtInFields.has(name) || ['true', 'false'].some(flag => flag.includes(foldCase(text)))
   return [

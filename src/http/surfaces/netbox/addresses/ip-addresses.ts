@@ -30,7 +30,17 @@ import {
 } from '../cidr-fields.js'
 import { type Context, urlOf } from '../context.js'
 import { type FieldErrors, WrongFields, WrongValue } from '../errors.js'
-import { choice, type Field, presentChoice, readOnlyField, text, wholeNumber } from '../fields.js'
+import {
+  choice,
+  type Field,
+  optionsOf,
+  presentChoice,
+  readOnlyField,
+  text,
+  wholeNumber,
+} from '../fields.js'
+import { byChoice, byStatus, familyFilter } from '../lists/field-filters.js'
+import { eachValue } from '../lists/filter-values.js'
 import {
   absentFilters,
   byFlag,
@@ -45,7 +55,7 @@ import { presentVrf, vrfField, vrfFilters, vrfText } from '../networks/vrf-refer
 import { defineKind, type InputOf } from '../object-kind.js'
 import { objectRoutes } from '../object-routes.js'
 import { presentReference, referenceField, referenceFilters } from '../tag-references.js'
-import { candidateAddresses, inIdOrder, pageFromCounters } from './address-pages.js'
+import { candidateAddresses, inIdOrder, pageFromCounters, prefixIdFilter } from './address-pages.js'
 import {
   type AllocationTarget,
   checkVrfStays,
@@ -137,11 +147,19 @@ const filters: FilterTable<Allocation> = {
   }),
   address: addressFilter,
   parent: parentFilter,
-  family: byNumber(({ family }) => family),
+  prefix_id: prefixIdFilter,
+  family: familyFilter,
   mask_length: byNumber(maskOf),
-  dns_name: byText(({ hostname: name }) => name?.toLowerCase() ?? ''),
-  status: byText(addressStatusOf),
-  role: byText(({ tags }) => tagValue(tags, ROLE_KEY)),
+  dns_name: {
+    ...byText(({ hostname: name }) => name?.toLowerCase() ?? ''),
+    parse: eachValue(name => name.toLowerCase()),
+  },
+  status: byStatus(addressStatusOf, addressFields.status),
+  role: byChoice(
+    ({ tags }) => tagValue(tags, ROLE_KEY),
+    optionsOf(addressFields.role) ?? [],
+    ROLE_KEY,
+  ),
   nat_inside_id: byNumber((allocation, context) => insideOf(allocation, context)?.id ?? null),
   assigned: byFlag(allocation => assignedTo(allocation, /./) !== null),
   assigned_object_type: byText(({ details }) =>

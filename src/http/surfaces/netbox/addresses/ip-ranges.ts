@@ -14,14 +14,8 @@ import {
   singleAddressOf,
 } from '../cidr-fields.js'
 import { choice, flag, presentChoice, readOnlyField } from '../fields.js'
-import {
-  byFlag,
-  byNumber,
-  byPredicate,
-  byText,
-  type Filter,
-  type FilterTable,
-} from '../lists/filters.js'
+import { byStatus, familyFilter } from '../lists/field-filters.js'
+import { byFlag, byNumber, byPredicate, type Filter, type FilterTable } from '../lists/filters.js'
 import { byQ } from '../lists/q-filter.js'
 import type { ListQuery } from '../lists/query.js'
 import { presentVrf, requestedVrfIds, vrfField, vrfFilters } from '../networks/vrf-references.js'
@@ -86,8 +80,8 @@ const filters: FilterTable<IpRange> = {
   mark_populated: byFlag(isPopulated),
   mark_utilized: byFlag(range => storedFieldsIn(range).mark_utilized === true),
   size: byNumber(({ first, last }) => Number(last - first) + 1),
-  family: byNumber(({ family }) => family),
-  status: byText(({ tags }) => statusOf(tags)),
+  family: familyFilter,
+  status: byStatus(({ tags }) => statusOf(tags), fields.status),
 }
 
 /** Defines IP ranges as a NetBox object type. Status, tenant and role are stored as tags. */

@@ -10,6 +10,7 @@ import {
   byPredicate,
   bySearch,
   byText,
+  type Filter,
   type FilterTable,
   matcher,
 } from '../lists/filters.js'
@@ -67,6 +68,10 @@ export const changeFilters: FilterTable<SampledChange> = {
   }),
 }
 
+export function changeFilterNamed(name: string): Filter<SampledChange> | undefined {
+  return Object.hasOwn(changeFilters, name) ? changeFilters[name] : undefined
+}
+
 /** By parameter name, including its suffix. */
 const narrowings: { readonly [parameter: string]: Narrow } = {
   changed_object_type: (values, context) => {
@@ -111,10 +116,8 @@ export function selectChanges(
   { filters, emptyFilters }: Pick<ListQuery, 'filters' | 'emptyFilters'>,
   context: Context,
 ): ChangeSelection {
-  const filterNamed = (name: string) =>
-    Object.hasOwn(changeFilters, name) ? changeFilters[name] : undefined
   const otherEmptyFilters = emptyFilters.filter(name => !Object.hasOwn(narrowings, name))
-  matcher(filterNamed, new Map(otherEmptyFilters.map(name => [name, []])), context)
+  matcher(changeFilterNamed, new Map(otherEmptyFilters.map(name => [name, []])), context)
   let query: ChangeQuery = { ...ANY_CHANGE, subjects: readableSubjects(context) }
   const remaining = new Map(filters)
   for (const [parameter, values] of filters) {
@@ -127,7 +130,10 @@ export function selectChanges(
     query = { ...query, ...conditions }
     if (isExact) remaining.delete(parameter)
   }
-  return { query, matches: remaining.size === 0 ? null : matcher(filterNamed, remaining, context) }
+  return {
+    query,
+    matches: remaining.size === 0 ? null : matcher(changeFilterNamed, remaining, context),
+  }
 }
 
 function narrow(parameter: string, values: readonly string[], context: Context): Narrowing {

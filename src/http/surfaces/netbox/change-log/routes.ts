@@ -1,10 +1,12 @@
 // /api/core/object-changes/: the history of the objects that this API serves, as NetBox's read-only change log.
+
 import { Type } from '@sinclair/typebox'
 import type { Call } from '../../../call.js'
 import { changeId } from '../../../history/change-id.js'
 import type { Answer, Route } from '../../../route.js'
 import { contextOf } from '../context.js'
 import { invalidBody, notFound } from '../errors.js'
+import { withParsedValues } from '../lists/filter-values.js'
 import { linkTo } from '../lists/lists.js'
 import { cacheCursor, previousPageCursor } from '../lists/page-cursors.js'
 import {
@@ -17,7 +19,7 @@ import {
   selectionSchema,
 } from '../lists/query.js'
 import { CHANGE_LOG_PATH, entrySchema, presentEntries } from './entries.js'
-import { changeFilters, selectChanges } from './filters.js'
+import { changeFilterNamed, changeFilters, selectChanges } from './filters.js'
 import { findChange, readChangePage } from './pages.js'
 
 const NEWEST_FIRST = ['-time', '-id']
@@ -79,7 +81,8 @@ async function list(call: Call, query: ListQuery): Promise<Answer> {
     throw invalidBody({ ordering: ['The change log is always newest first (-time).'] })
   await call.awaitRead()
   const context = contextOf(call)
-  const selection = selectChanges(query, context)
+  const parsed = await withParsedValues(query, changeFilterNamed, context)
+  const selection = selectChanges(parsed, context)
   const beforeId = previousPageCursor(CHANGE_LOG_PATH, query, context)?.[0] ?? null
   if (beforeId !== null && !(typeof beforeId === 'number' && Number.isSafeInteger(beforeId)))
     throw invalidBody({ after: ['It must be the value from the link to the next page.'] })

@@ -1,7 +1,11 @@
 // The filters of the host list: NetBox's filters for virtual machines, and a few of its filters for addresses.
+
 import { type Allocation, macsOf } from '../../../../ledger/index.js'
 import { statusOf } from '../../../../lib/index.js'
+import { findChoice } from '../../../request/filter-values.js'
 import { addressFilter, macSpellings, parentFilter } from '../addresses/ip-addresses.js'
+import { byChoice } from '../lists/field-filters.js'
+import { eachValue, macText } from '../lists/filter-values.js'
 import {
   absentFilters,
   byFlag,
@@ -11,6 +15,12 @@ import {
   type FilterTable,
 } from '../lists/filters.js'
 import { referenceFilters } from '../tag-references.js'
+
+/** The statuses of an address, and those that NetBox has for a virtual machine. */
+const STATUSES = [
+  ...['active', 'reserved', 'deprecated', 'dhcp', 'slaac'],
+  ...['offline', 'planned', 'staged', 'failed', 'decommissioning', 'paused'],
+]
 
 type NamedAddress = Allocation & { readonly name: string }
 
@@ -47,17 +57,30 @@ const unsetFilters: FilterTable<unknown> = {
 }
 
 export const hostFilters: FilterTable<NamedAddress> = {
-  name: byText(({ name }) => name),
-  status: byText(({ tags }) => statusOf(tags)),
+  // The VRF after the `@` keeps its case.
+  name: {
+    ...byText(({ name }) => name),
+    parse: eachValue(name => name.replace(/^[^@]*/, host => host.toLowerCase())),
+  },
+  status: byChoice(({ tags }) => statusOf(tags), STATUSES, 'status'),
   has_primary_ip: byFlag(() => true),
   ...referenceFilters<NamedAddress>(['site', 'tenant', 'role']),
   parent: parentFilter,
-  vrf: byText(({ vrfId }, { reads }) => reads.vrf(vrfId)?.name ?? null),
-  mac_address: byText(host =>
-    macsOf(host)
-      .flatMap(macSpellings)
-      .flatMap(mac => [mac.toLowerCase(), mac.toUpperCase()]),
-  ),
+  vrf: {
+    ...byText(({ vrfId }, { reads }) => reads.vrf(vrfId)?.name ?? null),
+    parse: (names, { reads }) => {
+      const known = reads.vrfs().map(({ name }) => name)
+      return names.map(name => findChoice(name, known) ?? name)
+    },
+  },
+  mac_address: {
+    ...byText(host =>
+      macsOf(host)
+        .flatMap(macSpellings)
+        .flatMap(mac => [mac.toLowerCase(), mac.toUpperCase()]),
+    ),
+    parse: eachValue(macText),
+  },
   primary_ip4: addressFilter,
   primary_ip4_id: byNumber(({ family, id }) => (family === 4 ? id : null)),
   primary_ip6: addressFilter,

@@ -12,7 +12,7 @@ import { withSignal } from '../../../call-signal.js'
 import { withLongListSlot } from '../../../lists/lists.js'
 import type { Answer } from '../../../route.js'
 import { hostTerms, searchAddresses } from '../addresses/address-search.js'
-import { matcherOf, type ResponseObject } from '../common-fields.js'
+import { matcherOf, parseFilters, type ResponseObject } from '../common-fields.js'
 import type { Context } from '../context.js'
 import { invalidBody } from '../errors.js'
 import { isNegated } from '../lists/filters.js'
@@ -91,10 +91,11 @@ export async function findListedHost(id: number, context: Context): Promise<Host
 
 /** @param present builds the results for one host. `limit`, `offset` and `count` always refer to hosts. */
 export async function answerHostPage(
-  query: ListQuery,
+  requested: ListQuery,
   context: Context,
   present: (host: Host) => readonly ResponseObject[],
 ): Promise<Answer> {
+  const query = await parseFilters(hostKind, requested, context)
   const { limit, offset, start } = query
   const selection = selectionOf(query, context)
   const [, cursorOffset, lastId, name = randomUUID()] = CURSOR.exec(query.after ?? '') ?? []

@@ -12,7 +12,7 @@ import { hostKind } from './hosts.js'
 const PLUGIN_USER_AGENT = /^ansible \S+ Python \S+$/
 /** How Python prints a missing value, or a YAML list of strings or numbers. */
 const PYTHON_NON_SCALAR = /^(None|\[(['"].*|[\d, ]*)\])$/s
-const NEGATED_SLUG_FILTER = /^(tag|site|tenant|role|status)__n$/
+const NEGATED_SLUG_FILTER = /^(tag|site|tenant|role)__n$/
 /** Plausible filters that the list refuses. */
 const REFUSED_FILTERS = [
   'tags',
@@ -68,7 +68,5 @@ function meaningsOf(parameter: string, value: string): readonly string[] {
     throw refusal('Give exactly one value. For several values, repeat the filter.')
   if (suffix !== '' && ['owner', 'location'].includes(name))
     throw refusal(`A host's ${name} is a custom field: use cf_${parameter}.`)
-  if (NEGATED_SLUG_FILTER.test(parameter)) return [value, slugOf(value)]
-  const isBoolean = name.startsWith('cf_') && ['True', 'False'].includes(value)
-  return isBoolean ? [value, value.toLowerCase()] : [value]
+  return NEGATED_SLUG_FILTER.test(parameter) ? [value, slugOf(value)] : [value]
 }

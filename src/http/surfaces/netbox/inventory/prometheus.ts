@@ -23,7 +23,7 @@ import { candidateAddresses } from '../addresses/address-pages.js'
 import { addressTerms, requestedLabels, searchAddresses } from '../addresses/address-search.js'
 import { addressStatusOf } from '../addresses/dhcp-leases.js'
 import { addressKind } from '../addresses/ip-addresses.js'
-import { matcherOf } from '../common-fields.js'
+import { matcherOf, parseFilters } from '../common-fields.js'
 import { type Context, contextOf } from '../context.js'
 import {
   type ListQuery,
@@ -62,10 +62,12 @@ export const prometheusRoutes: readonly Route[] = [
     bodyOptional: false,
     answers: { 200: { description: 'All targets.', schema: Type.Array(targetSchema) } },
     handle: async (call, { query }) => {
-      const listQuery = readListQuery(searchParamsOf(query))
+      const requested = readListQuery(searchParamsOf(query))
       await call.awaitRead()
       const context = contextOf(call)
-      const matches = matcherOf(targetKindOf(context), listQuery, context)
+      const kind = targetKindOf(context)
+      const listQuery = await parseFilters(kind, requested, context)
+      const matches = matcherOf(kind, listQuery, context)
       const listed: Allocation[] = []
       await visitInSlices(call.access, await candidateTargets(context, listQuery), allocation => {
         if (allocation === null || allocation.hostname === null || !matches(allocation)) return

@@ -1,19 +1,30 @@
 // List filters. The parameter's suffix selects the comparison, as in `name__ic=web`.
+
 import { foldCase } from '../../../../lib/index.js'
+import { parseDecimal } from '../../../request/filter-values.js'
 import type { Context } from '../context.js'
 import { invalidBody, WrongValue } from '../errors.js'
 import { parseTime } from '../times.js'
 
 const SECOND_MS = 1000
 
-type Value = string | number | null
+type Value = string | number | boolean | null
 type Test = (value: Value) => boolean
+
+/** Gives the requested values the spelling of stored ones. @throws WrongValue for one that the field cannot have */
+export type ValueParser = (
+  values: readonly string[],
+  context: Context,
+  isNegated: boolean,
+) => readonly string[] | Promise<readonly string[]>
 
 export type Filter<Item> = {
   /** Determines the allowed suffixes; only numbers and times have `__gt`, `__lt` and the like. */
   readonly kind: 'text' | 'loose-text' | 'number-text' | 'number' | 'time' | 'flag' | 'search'
   /** The value to filter and sort by. If it is a list, any element may match. */
   readonly read: (item: Item, context: Context) => Value | readonly Value[]
+  /** Applies to tests for equality. Integers and flags need none. See `withParsedValues`. */
+  readonly parse?: ValueParser
   /** Combines repeated parameters with AND instead of OR. */
   readonly requiresAll?: true
   /** A value that a query may give instead of `null`, when it tests for equality. */
@@ -67,7 +78,7 @@ export function bySearch<Item>(read: Filter<Item>['read']): Filter<Item> {
  * and normalizes Unicode.
  */
 const textTests: { readonly [suffix: string]: (wanted: string) => Test } = {
-  '': wanted => value => String(value ?? '').normalize('NFC') === wanted.normalize('NFC'),
+  '': equalityTest,
   ie: wanted => ignoringCase(value => value === foldCase(wanted)),
   ic: wanted => ignoringCase(value => value.includes(foldCase(wanted))),
   isw: wanted => ignoringCase(value => value.startsWith(foldCase(wanted))),
@@ -95,8 +106,7 @@ const timeTests = Object.fromEntries(
   ]),
 )
 
-/** Case-insensitive, because Python clients send `True`. */
-const flagTests = { '': (wanted: string) => textTests.ie?.(wanted) as Test }
+const flagTests = { '': equalityTest }
 const searchTests = { '': (wanted: string) => textTests.ic?.(wanted) as Test }
 const testsByKind = {
   text: textTests,
@@ -132,7 +142,11 @@ export function suffixesOf<Item>({ kind, matches }: Filter<Item>): readonly stri
   return [...positive.filter(suffix => suffix !== ''), ...negated, 'empty']
 }
 
-/** Combines all filters of a query with AND. @throws ApiError 400 for an unknown filter */
+/**
+ * Combines all filters of a query with AND.
+ * @param parameters from `withParsedValues`
+ * @throws ApiError 400 for an unknown filter
+ */
 export function matcher<Item>(
   filterNamed: (name: string) => Filter<Item> | undefined,
   parameters: ReadonlyMap<string, readonly string[]>,
@@ -187,7 +201,7 @@ function valueTestOf(
   wanted: readonly string[],
 ): ListTest | null {
   if (suffix === 'empty') {
-    const wantsEmpty = wanted.at(-1)?.toLowerCase() !== 'false'
+    const wantsEmpty = wanted.at(-1) !== 'false'
     return value => asList(value).every(item => item === null || item === '') === wantsEmpty
   }
   const unnegatedSuffix = Object.hasOwn(positiveOfNegated, suffix)
@@ -198,7 +212,8 @@ function valueTestOf(
   const makeTest = Object.hasOwn(tests, positiveSuffix) ? tests[positiveSuffix] : undefined
   if (makeTest === undefined) return null
   const meansNull = (text: string) =>
-    text === 'null' || (positiveSuffix === '' && text === nullAlias)
+    (text === 'null' && ['', 'ie'].includes(positiveSuffix)) ||
+    (positiveSuffix === '' && text === nullAlias)
   const conditions = wanted.map(text => (meansNull(text) ? isNull : makeTest(text)))
   const isPositive = unnegatedSuffix === undefined
   if (requiresAll && isPositive) return value => conditions.every(test => asList(value).some(test))
@@ -210,6 +225,17 @@ const isNull: Test = value => value === null
 function asList(value: Value | readonly Value[]): readonly Value[] {
   if (!Array.isArray(value)) return [value as Value]
   return value.length === 0 ? [null] : value
+}
+
+/** A custom field without a definition can have values of any type, so the stored value decides how to compare. */
+function equalityTest(wanted: string): Test {
+  const text = wanted.normalize('NFC')
+  const number = parseDecimal(wanted)
+  return value => {
+    if (typeof value === 'number') return value === number
+    if (typeof value === 'boolean') return String(value) === text.toLowerCase()
+    return (value ?? '').normalize('NFC') === text
+  }
 }
 
 function ignoringCase(test: (value: string) => boolean): Test {

@@ -5,7 +5,12 @@ import { sortInSlices, upToLimit, visitInSlices } from '../../../../service/inde
 import { pathAndParameters } from '../../../lists/lists.js'
 import { TopK } from '../../../lists/top-k.js'
 import type { Answer } from '../../../route.js'
-import { matcherOf, presentFullObject, type ResponseObject } from '../common-fields.js'
+import {
+  matcherOf,
+  parseFilters,
+  presentFullObject,
+  type ResponseObject,
+} from '../common-fields.js'
 import type { Context } from '../context.js'
 import type { AnyKind, ShownKind, StoredObject } from '../object-kind.js'
 import { type ListOrder, listOrder, type SortPosition } from './list-order.js'
@@ -34,10 +39,11 @@ type Row = { readonly item: StoredObject; readonly position: SortPosition }
 /** Builds the response to a list request. The caller must first await `call.awaitRead()`, the read barrier. */
 export async function answerList(
   kind: AnyKind,
-  query: ListQuery,
+  requested: ListQuery,
   context: Context,
 ): Promise<Answer> {
   await kind.prepareRead?.(context)
+  const query = await parseFilters(kind, requested, context)
   const list = { kind, query, matches: matcherOf(kind, query, context), context }
   const { items, ...pagination } = await (query.start === null
     ? pageByOffset(list)

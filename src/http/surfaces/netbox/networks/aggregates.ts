@@ -16,12 +16,14 @@ import { mergeBuiltInFields } from '../built-in-fields.js'
 import { cidrField, cidrSortKey, familyField, prefixFilter, presentFamily } from '../cidr-fields.js'
 import type { Context } from '../context.js'
 import { notFound, WrongFields } from '../errors.js'
-import { byNumber, byText } from '../lists/filters.js'
+import { familyFilter } from '../lists/field-filters.js'
+import { eachValue } from '../lists/filter-values.js'
+import { byText } from '../lists/filters.js'
 import { networkQ } from '../lists/q-filter.js'
 import { defineKind, type InputOf } from '../object-kind.js'
 import { objectRoutes } from '../object-routes.js'
 import { presentReference, referenceField, referenceFilters } from '../tag-references.js'
-import { dayField } from '../times.js'
+import { dayField, dayText } from '../times.js'
 
 const NOUN = 'Aggregate'
 
@@ -45,10 +47,11 @@ export const aggregateKind = defineKind({
   filters: {
     q: networkQ,
     prefix: prefixFilter,
-    family: byNumber(({ family }: Network) => family),
-    date_added: byText(
-      ({ subnet }: Network) => String(subnet?.customFields.date_added ?? '') || null,
-    ),
+    family: familyFilter,
+    date_added: {
+      ...byText(({ subnet }: Network) => String(subnet?.customFields.date_added ?? '') || null),
+      parse: eachValue(dayText),
+    },
     ...referenceFilters<Network>(['rir', 'tenant']),
   },
   find: findAggregate,

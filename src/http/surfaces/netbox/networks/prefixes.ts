@@ -22,6 +22,7 @@ import { mergeBuiltInFields } from '../built-in-fields.js'
 import {
   cidrField,
   cidrOf,
+  cidrOrAddressOf,
   cidrSortKey,
   familyField,
   inTreeOrder,
@@ -31,12 +32,13 @@ import {
 } from '../cidr-fields.js'
 import type { Context } from '../context.js'
 import { choice, flag, presentChoice, readOnlyField } from '../fields.js'
-import { byFlag, byNumber, byPredicate, byText, type FilterTable } from '../lists/filters.js'
+import { byStatus, familyFilter } from '../lists/field-filters.js'
+import { byFlag, byNumber, byPredicate, type FilterTable } from '../lists/filters.js'
 import { networkQ } from '../lists/q-filter.js'
 import { type ListQuery, requestedNumbers } from '../lists/query.js'
 import { defineKind, type InputOf } from '../object-kind.js'
 import { objectRoutes } from '../object-routes.js'
-import { groupOfVlan, presentVlan, vlanField } from '../pools/vlans.js'
+import { byVlanGroup, groupOfVlan, presentVlan, vlanField } from '../pools/vlans.js'
 import {
   presentReference,
   presentScope,
@@ -83,13 +85,13 @@ const filters: FilterTable<Network> = {
     const inner = cidrOrAddressOf(wanted)
     return network => isWithin(inner, network)
   }),
-  family: byNumber(({ family }) => family),
+  family: familyFilter,
   mask_length: byNumber(({ prefixLength }) => prefixLength),
-  status: byText(({ tags }) => statusOf(tags)),
+  status: byStatus(({ tags }) => statusOf(tags), prefixFields.status),
   is_pool: byFlag(isPool),
   mark_utilized: byFlag(({ subnet }) => subnet?.customFields.mark_utilized === true),
   vlan_id: byNumber((network, context) => presentVlan(network, context)?.id ?? null),
-  vlan_group: byText((network, context) => groupOfVlan(network, context)?.slug ?? null),
+  vlan_group: byVlanGroup((network, context) => groupOfVlan(network, context)?.slug ?? null),
   vlan_group_id: byNumber((network, context) => groupOfVlan(network, context)?.id ?? null),
   depth: byNumber(({ id }, { reads }) => reads.nesting(id)?.above ?? 0),
   children: byNumber(({ id }, { reads }) => reads.nesting(id)?.below ?? 0),
@@ -259,10 +261,6 @@ function customFieldValuesOf({ family, subnet }: Network) {
 }
 
 /** @throws WrongValue */
-function cidrOrAddressOf(text: string): Cidr {
-  return cidrOf(text.includes('/') ? text : `${text}/${text.includes(':') ? 128 : 32}`)
-}
-
 /** Filters by CIDR use the tree of networks, and those by tenant, site or role use the index of labels. */
 async function candidates(
   context: Context,

@@ -1,11 +1,20 @@
 // The `vrf` field and filters of prefixes and addresses. NetBox represents the default VRF as `null`.
+
 import { Type } from '@sinclair/typebox'
 import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME, rdOf, type Vrf } from '../../../../ledger/index.js'
 import { canonicalRouteValue, targetsIn } from '../../../../lib/index.js'
 import { type Context, urlOf } from '../context.js'
 import { WrongValue } from '../errors.js'
 import type { Field } from '../fields.js'
-import { byNumber, byPredicate, byText, type Filter, type FilterTable } from '../lists/filters.js'
+import { eachValue, integerText } from '../lists/filter-values.js'
+import {
+  byNumber,
+  byPredicate,
+  byText,
+  type Filter,
+  type FilterTable,
+  type ValueParser,
+} from '../lists/filters.js'
 import type { ListQuery } from '../lists/query.js'
 
 const PATH = 'ipam/vrfs'
@@ -69,6 +78,15 @@ export function vrfText(id: number, { reads }: Context): string {
   return vrf === null ? 'global table' : `VRF ${displayOf(vrf)}`
 }
 
+/** A VRF's name is a likely mistake for its route distinguisher, and the negated filter would then match everything. */
+export const rdParser: ValueParser = eachValue((text, { reads }) => {
+  const isName = reads.vrfNamed(text) !== null && !reads.vrfs().some(vrf => rdOf(vrf) === text)
+  if (!isName) return text
+  throw new WrongValue(
+    'This filter takes a route distinguisher, not a name; filter by the id instead.',
+  )
+})
+
 export const vrfFilters: FilterTable<{ readonly vrfId: number }> = {
   /** A write accepts the id of the default VRF, so a filter finds the written object by that id too. */
   vrf_id: {
@@ -76,11 +94,14 @@ export const vrfFilters: FilterTable<{ readonly vrfId: number }> = {
     nullAlias: String(DEFAULT_VRF_ID),
   },
   /** As in NetBox, `vrf=` filters by route distinguisher. */
-  vrf: byText(({ vrfId }, { reads }) => {
-    const vrf = reads.vrf(vrfId)
-    return vrf === null ? null : rdOf(vrf)
-  }),
-  present_in_vrf_id: presentIn(id => ({ id })),
+  vrf: {
+    ...byText(({ vrfId }, { reads }) => {
+      const vrf = reads.vrf(vrfId)
+      return vrf === null ? null : rdOf(vrf)
+    }),
+    parse: rdParser,
+  },
+  present_in_vrf_id: presentIn(id => ({ id: integerText(id) })),
   present_in_vrf: presentIn(rd => ({ rd })),
 }
 

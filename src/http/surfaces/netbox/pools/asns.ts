@@ -11,7 +11,7 @@ import type { Context } from '../context.js'
 import { WrongFields, WrongValue } from '../errors.js'
 import { type Field, readOnlyField, refusedField, text, wholeNumber } from '../fields.js'
 import { absentFilters, byNumber, byText, type FilterTable } from '../lists/filters.js'
-import { targetNamesOf } from '../networks/vrf-references.js'
+import { rdParser, targetNamesOf } from '../networks/vrf-references.js'
 import { objectRoutes } from '../object-routes.js'
 import {
   parseReference,
@@ -135,7 +135,10 @@ function vrfFilters(direction: 'import' | 'export'): FilterTable<PooledNumber> {
       .vrfsUsing('rt', targetText(item))
       .filter(vrf => targetNamesOf(vrf, direction).includes(targetText(item)))
   return {
-    [`${direction}ing_vrf`]: byText((item, context) => vrfsOf(item, context).map(rdOf)),
+    [`${direction}ing_vrf`]: {
+      ...byText<PooledNumber>((item, context) => vrfsOf(item, context).map(rdOf)),
+      parse: rdParser,
+    },
     [`${direction}ing_vrf_id`]: byNumber((item, context) =>
       vrfsOf(item, context).map(({ id }) => id),
     ),

@@ -21,11 +21,14 @@ import {
   text,
   wholeNumber,
 } from '../fields.js'
+import { byStatus } from '../lists/field-filters.js'
+import { integerText, type Named, slugsFor } from '../lists/filter-values.js'
 import {
   absentFilters,
   byNumber,
   byPredicate,
   byText,
+  type Filter,
   type FilterTable,
   matcher,
 } from '../lists/filters.js'
@@ -97,7 +100,7 @@ export const vlanGroupKind = definePoolKind({
     ...absentFilters(['rack', 'rack_group', 'cluster', 'cluster_group']),
     total_vlan_ids: byNumber(({ rangeStart, rangeEnd }) => rangeEnd - rangeStart + 1),
     contains_vid: byPredicate(wanted => {
-      const vid = Number(wanted)
+      const vid = Number(integerText(wanted))
       return ({ rangeStart, rangeEnd }) => rangeStart <= vid && vid <= rangeEnd
     }),
   },
@@ -175,11 +178,11 @@ export const vlanKind = defineNumberKind({
     }),
     vid: byNumber(({ claim }) => claim.value),
     name: byText(({ claim }) => claim.name),
-    status: byText(item => statusOf(tagsOf(item))),
-    group: byText(({ pool }) => groupSlugOf(pool)),
+    status: byStatus(item => statusOf(tagsOf(item)), vlanFields.status),
+    group: byVlanGroup(({ pool }) => groupSlugOf(pool)),
     group_id: byNumber(({ pool }) => groupIdOf(pool)),
     available_at_site: byPredicate((wanted, context) => {
-      const site = referenceField('site').read(Number(wanted), context)
+      const site = referenceField('site').read(Number(integerText(wanted)), context)
       return item => (tagValue(tagsOf(item), 'site') ?? siteOf(item.pool) ?? site) === site
     }),
     qinq_role: byText(() => null),
@@ -217,6 +220,19 @@ export const vlanKind = defineNumberKind({
       ? {}
       : { group: ['A VLAN stays in its group; delete this one and create another.'] },
 })
+
+/** A filter that takes a VLAN group's slug or name. @param read returns the slug */
+export function byVlanGroup<Item>(read: Filter<Item>['read']): Filter<Item> {
+  return {
+    ...byText(read),
+    parse: (values, context) => slugsFor(values, () => groupNames(context), context),
+  }
+}
+
+function* groupNames(context: Context): Generator<Named> {
+  for (const pool of poolsOf('vlan', context))
+    if (!isHiddenPool(pool)) yield { name: nameOf(pool), slug: slugOfPool(pool) }
+}
 
 function groupSlugOf(pool: NumberPool): string | null {
   return isHiddenPool(pool) ? null : slugOfPool(pool)
