@@ -95,6 +95,6 @@ function areIds(values: readonly unknown[]): boolean {
   return values.length > 0 && values.every(value => ID.test(String(value)))
 }
 
-function pathOf(command: Command): string {
+export function pathOf(command: Command): string {
   return command.parent?.parent ? `${pathOf(command.parent)} ${command.name()}` : command.name()
 }

@@ -1,4 +1,5 @@
 // The `ipam` program: it runs one command line, and maps errors to exit codes.
+
 import { Command, CommanderError, Help, type Option } from 'commander'
 import { type Client, RefusedError, UnreachableError } from '../client/index.js'
 import { escapeControls, softwareVersion } from '../lib/index.js'
@@ -14,6 +15,7 @@ import { findLocalNode } from './connection/local-node.js'
 import { type SavedLogin, signInAdvice } from './connection/sign-in-advice.js'
 import { type ProcessIo, SHARED_GROUP, VALUE_FLAGS, withClientOptions } from './context.js'
 import { describeProgram } from './describe-program.js'
+import { refuseEmptyArguments, refuseEmptyOptions } from './empty-values.js'
 import {
   CommandError,
   exitCodes,
@@ -88,6 +90,8 @@ export async function runProgram(
       invoked,
     )
     configure(root, io)
+    refuseEmptyOptions(root)
+    root.hook('preAction', (_, command) => refuseEmptyArguments(command))
     root.hook('preAction', (_, command) => warnOfIgnoredOptions(command, io))
     await root.parseAsync(args, { from: 'user' })
     return exitCodes.done

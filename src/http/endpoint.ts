@@ -13,6 +13,7 @@ import type { RateLimitGate } from './limits/gate.js'
 import type { RouteMetrics } from './metrics.js'
 import { readJson } from './request/body.js'
 import { BodyCheck } from './request/body-check.js'
+import { needsValue } from './request/empty-filters.js'
 import { NetworkCidrs } from './request/network-cidrs.js'
 import {
   compileQuery,
@@ -61,7 +62,7 @@ export class Endpoint {
     if (reader !== undefined) this.#parseQuery = reader.query
     // Open routes, such as probes and pages, accept any query.
     else if (route.permission === 'open') this.#parseQuery = () => noQuery
-    else this.#parseQuery = compileQuery(querySchemaOf(route))
+    else this.#parseQuery = compileQuery(querySchemaOf(route), name => needsValue(route, name))
     this.#safety = SafetyParameters.of(route)
     if (route.body === null) this.#bodyCheck = null
     else if (reader === undefined) this.#bodyCheck = new BodyCheck(route.body, shown)

@@ -5,6 +5,7 @@ import { type TObject, type TSchema, Type } from '@sinclair/typebox'
 import { because, becauseIt } from '../../lib/index.js'
 import type { Consistency } from '../../service/index.js'
 import { ApiError, invalidValueError, quoted } from '../answer/api-error.js'
+import { parseFlag } from './filter-values.js'
 import { type Check, compileCheck, ERROR_CLAUSE } from './validation.js'
 
 export type Query = { readonly [name: string]: string | number | boolean }
@@ -12,8 +13,17 @@ export type QueryParser = (search: string) => Query
 
 export const noQuery: Query = {}
 
-/** @returns a parser for the (possibly empty) text after `?`, which throws ApiError 400 */
-export function compileQuery(schema: TObject | null): QueryParser {
+/** A comma-separated list of these is empty if it has only commas. */
+const LIST_PARAMETERS: readonly string[] = ['tags', 'ids']
+
+/**
+ * @param needsValue whether a parameter is refused if it is empty, instead of being ignored
+ * @returns a parser for the (possibly empty) text after `?`, which throws ApiError 400
+ */
+export function compileQuery(
+  schema: TObject | null,
+  needsValue: (name: string) => boolean = () => false,
+): QueryParser {
   const properties = schema?.properties ?? {}
   const check: Check | null = schema === null ? null : compileCheck(schema, 'query')
   return search => {
@@ -22,6 +32,9 @@ export function compileQuery(schema: TObject | null): QueryParser {
     for (const [name, text] of new URLSearchParams(search)) {
       const property = Object.hasOwn(properties, name) ? properties[name] : undefined
       if (property === undefined) throw unknownParameter(name, Object.keys(properties))
+      const content = LIST_PARAMETERS.includes(name) ? text.replaceAll(',', '') : text
+      if (content.trim() === '' && needsValue(name))
+        throw invalidValueError(name, text, becauseIt('not-empty'))
       // Forms also submit empty fields; treat them as absent.
       if (text.trim() === '') continue
       if (Object.hasOwn(query, name))
@@ -48,8 +61,8 @@ function parseValue(name: string, text: string, schema: TSchema): string | numbe
     return Number(text)
   }
   if (schema.type === 'boolean') {
-    if (text === 'true' || text === '1') return true
-    if (text === 'false' || text === '0') return false
+    const flag = parseFlag(text)
+    if (flag !== null) return flag
     throw invalidValueError(name, text, becauseIt('true-or-false'))
   }
   // Enum values are case-insensitive.

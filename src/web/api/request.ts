@@ -68,9 +68,13 @@ export function urlOf({ path, params = {}, query = {} }: Target): URL {
   )
   const url = new URL(`.${filled}`, apiBase)
   for (const [name, value] of Object.entries(query))
-    if (value !== undefined) url.searchParams.set(name, String(value))
+    if (value !== undefined && !isBlankField(name, value)) url.searchParams.set(name, String(value))
   return url
 }
+
+/** A blank field of a form filters nothing, but the server would refuse it. A deletion's condition is never dropped. */
+const isBlankField = (name: string, value: unknown): boolean =>
+  String(value).trim() === '' && name !== 'if_contents'
 
 /** Adds query fields without a check, for those by which many paths are paged. */
 export const withQuery = <Given extends { readonly path: string }>(
@@ -85,7 +89,7 @@ export type ExportQuery = Query<'GET', '/api/v1/export'>
 
 /** The download URL of an export. @param query filters; empty values are ignored */
 export const exportUrl = (query: ExportQuery): string =>
-  linkTo({ path: '/api/v1/export', query: withoutEmpty(query) }).href
+  linkTo({ path: '/api/v1/export', query }).href
 
 export const withoutEmpty = <Fields extends object>(fields: Fields): Partial<Fields> =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== '')) as Partial<Fields>

@@ -171,7 +171,7 @@ const exportAddresses = defineRoute({
 /** @throws ApiError 400, 404 */
 function listingOf(call: Call, view: Static<typeof View>): Omit<ListingQuery, 'after' | 'limit'> {
   const { q = '', vrf, network, owner = null, sort = 'ip' } = view
-  const field = fieldConditionOf(view)
+  const field = fieldConditionOf(view, call.view.reads)
   return {
     ...indexTerms(searchTerms(q)),
     vrfId: vrf === undefined ? null : (call.view.reads.vrfNamed(vrf) ?? notFound('VRF', vrf)).id,

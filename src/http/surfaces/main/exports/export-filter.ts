@@ -84,7 +84,7 @@ export function exportFilter(conditions: Conditions, reads: Reads): ExportFilter
   const hasWords = terms === null ? matchAll : occupantMatcher(indexTerms(terms))
   const matchesEntry = terms === null ? matchAll : entryMatcher(terms)
   const addressesOnly = (state ?? before ?? owner ?? field) !== undefined
-  const hasDetails = detailsMatcher(conditions)
+  const hasDetails = detailsMatcher(conditions, reads)
   const hasState = state === undefined ? matchAll : stateMatcher(state)
   const expiresBefore =
     before === undefined ? matchAll : expiryMatcher(parsePeriodStartMs('expires_before', before))
@@ -92,7 +92,7 @@ export function exportFilter(conditions: Conditions, reads: Reads): ExportFilter
     hasAllLabels({ tags: [], networkId }, [label], reads) ||
     tags.some(tag => label.matches(tagValue([tag], label.key)))
   return {
-    terms: termsOf(conditions, labels),
+    terms: termsOf(conditions, labels, reads),
     mayBeIn: (networkId, tags) =>
       hasTag(tags) && labels.every(label => mayHaveLabel(networkId, tags, label)),
     network: (network, vrf) =>
@@ -113,13 +113,17 @@ export function exportFilter(conditions: Conditions, reads: Reads): ExportFilter
 }
 
 /** What the search index can test of the conditions for allocations. */
-function termsOf(conditions: Conditions, labels: readonly WantedLabel[]): FilterTerm[][] {
+function termsOf(
+  conditions: Conditions,
+  labels: readonly WantedLabel[],
+  reads: Reads,
+): FilterTerm[][] {
   const { q = '', owner } = conditions
   const groups: FilterTerm[][] = labels.map(label => [{ type: 'label', label }])
   const tags = requestedTags(conditions.tags)
   if (tags.length > 0) groups.push(tags.map(text => ({ type: 'tag', text })))
   if (owner !== undefined) groups.push([{ type: 'text', text: owner }])
-  const field = fieldConditionOf(conditions)
+  const field = fieldConditionOf(conditions, reads)
   if (field !== null) groups.push([{ type: 'field', ...field }])
   for (const text of splitSearchWords(indexTerms(searchTerms(q)).text))
     groups.push([{ type: 'word', text }])
@@ -127,9 +131,9 @@ function termsOf(conditions: Conditions, labels: readonly WantedLabel[]): Filter
 }
 
 /** As in the list of addresses. @throws ApiError 400 */
-function detailsMatcher(conditions: Conditions): (occupant: Occupant) => boolean {
+function detailsMatcher(conditions: Conditions, reads: Reads): (occupant: Occupant) => boolean {
   const { owner } = conditions
-  const field = fieldConditionOf(conditions)
+  const field = fieldConditionOf(conditions, reads)
   if (owner === undefined && field === null) return matchAll
   return occupant => {
     if (occupant.kind === 'gateway') return false
