@@ -37,3 +37,26 @@ t.test('a chosen number is taken', async t => {
   for (const value of ['20', '100', 'x'])
     t.has(await cli(`number allocate vlans --value ${value}`), { code: 1 }, value)
 })
+
+t.test('an unset variable does not widen a command', async t => {
+  const harness = await startHarness(t, {}, '10.0.0.0/24')
+  const cli = (line: string) => ipam(line.split(' '), { IPAM_SERVER: harness.url })
+  for (const line of [
+    'list --hostname=',
+    'list --ip=',
+    'list -n ',
+    'network list --vrf=',
+    'export --pool=',
+    'release --holder ci --pool=',
+    'holder list ',
+    'dhcp leases ',
+    'dhcp rule add net-1 phones --mac=',
+    'token create --from=',
+    'token create --for=',
+    'webhook add https://receiver.invalid/ --cidr=',
+    'zone key add example.com certbot --names=,',
+  ])
+    t.match(await cli(line), { code: 2, err: /is empty; give it a value|A value is needed/ }, line)
+  for (const line of ['export --search=', 'network edit net-1 --description='])
+    t.has(await cli(line), { code: 0 }, line)
+})

@@ -1,9 +1,9 @@
-// Forms and API clients send fields without a value. An empty filter is ignored, and null for an optional field is
-// the same as omitting it.
+// Forms and API clients send fields without a value. The Subnet and Region APIs ignore an empty filter, and null for
+// an optional field is the same as omitting it. properties/filters tests that /api/v1 refuses an empty filter.
 import { t } from '../support/tap.js'
 import { startIpam } from './region/ipam.js'
 
-t.test('every filter of every list may be empty', async t => {
+t.test('every parameter may be empty, except those that select objects in /api/v1', async t => {
   const ipam = await startIpam(t)
   ipam.addHosts(ipam.addRegion(5, 23), 'a')
   const { document } = ipam.office.harness.openApiValidator ?? {}
@@ -17,7 +17,9 @@ t.test('every filter of every list may be empty', async t => {
     // Skip endpoints that have no query parameters, or a required one.
     if (optional.length === 0 || optional.length < parameters.filter(p => p.in === 'query').length)
       continue
-    const query = optional.map(({ name }) => `${name}=`).join('&')
+    const mayBeEmpty = (name = '') =>
+      !path.startsWith('/api/v1/') || /^(q|limit|cursor|sort|level)$/.test(name)
+    const query = optional.flatMap(({ name }) => (mayBeEmpty(name) ? `${name}=` : [])).join('&')
     const [plain, empty] = [
       await ipam.callAs('admin', 'GET', path),
       await ipam.callAs('admin', 'GET', `${path}?${query}`),

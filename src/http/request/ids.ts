@@ -1,6 +1,6 @@
 // Formats and parses ids. In /api/v1 an id is the internal integer with a prefix, e.g. `net-12`, `alloc-7`, `vrf-1`.
 import type { PoolKind } from '../../ledger/index.js'
-import { ApiError } from '../answer/api-error.js'
+import { ApiError, invalidValueError } from '../answer/api-error.js'
 import type { IdFormat } from '../refusals/refusal-table.js'
 
 export const formatId = {
@@ -58,6 +58,17 @@ export function parseId(entity: EntityName, text: string): number | null {
 /** @throws ApiError 404 if the text is not an id of that kind */
 export function requireId(entity: EntityName, text: string): number {
   return parseId(entity, text) ?? notFound(entity, text)
+}
+
+/**
+ * Parses the filter `network_id`, in which a CIDR has already been replaced by its network's id.
+ * @returns null without the filter @throws ApiError 400 if no network can have this id
+ */
+export function networkIdFilter(text: string | undefined): number | null {
+  if (text === undefined) return null
+  const id = parseId('Network', text)
+  if (id !== null) return id
+  throw invalidValueError('network_id', text, "it must be a network's CIDR, or an id such as net-1")
 }
 
 /** Parses an id, or passes through a reference to a transaction step. @throws ApiError 404 */

@@ -36,7 +36,7 @@ t.test('a name or MAC matches as a whole, beside the other filters', async t => 
       ['', [[hidden, seen, blue]]],
       ['&limit=2', [[hidden, seen], [blue]]],
       ['&network_id=net-3', [[seen]]],
-      ['&network_id=nothing', [[]]],
+      ['&network_id=net-999', [[]]],
       ['&vrf=blue', [[blue]]],
       [`&ip=${seen}`, [[seen]]],
       ['&conflict=true', [[]]],

@@ -48,6 +48,54 @@ t.test('filters compare normalized values', async t => {
   )
 })
 
+t.test('prefix_id selects the addresses inside a prefix, in its VRF', async t => {
+  const netbox = await startNetBox(t)
+  const { id: vrf } = await netbox.create('ipam/vrfs/', { name: 'red' })
+  const { id } = await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/24' })
+  const [inside] = await netbox.create('ipam/ip-addresses/', [
+    { address: '10.0.0.1/24' },
+    { address: '10.0.0.1/24', vrf },
+    { address: '10.0.1.1/24' },
+  ])
+  const list = (query: string) => netbox.callNetBoxApi('GET', `ipam/ip-addresses/?${query}`)
+  for (const query of [`prefix_id=${id}`, `address=10.0.0.1&prefix_id=${id}`])
+    t.has((await list(query)).json, { count: 1, results: [{ id: inside.id }] }, query)
+  t.equal((await list(`prefix_id__n=${id}`)).json.count, 2)
+  t.equal((await list('prefix_id=999')).status, 400)
+})
+
+t.test('values that need no definition are accepted, unless they are ambiguous', async t => {
+  const netbox = await startNetBox(t)
+  await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/24' })
+  await netbox.create('tenancy/tenants/', [
+    { name: 'Billing', slug: 'payments' },
+    { name: 'payments', slug: 'other' },
+  ])
+  for (const [tags, version] of [
+    [['status=planned', 'C#', 'tenant=payments'], '1.10'],
+    [['C++', 'tenant=other'], '1.1'],
+    [[], 1.1],
+  ])
+    await netbox.callNativeApi('POST', 'allocations', {
+      network_id: 'net-1',
+      tags,
+      custom_fields: { version },
+    })
+  const list = (query: string) => netbox.callNetBoxApi('GET', `ipam/ip-addresses/?${query}`)
+  for (const [query, count] of Object.entries({
+    'status=planned': 1,
+    'tag__n=Not Yet Used': 3,
+    'tenant=payments': 1,
+    'cf_version=1.10': 2,
+    'cf_version__empty=0': 3,
+  }))
+    t.equal((await list(query)).json.count, count, query)
+  for (const query of ['status=staged', 'tag=C%23', 'tag__n=a,b', 'description__empty=maybe'])
+    t.equal((await list(query)).status, 400, query)
+  const negated = await netbox.callNetBoxApi('GET', 'ipam/prefixes/?prefix__n=10.0.0.5/24')
+  t.equal(negated.status, 400)
+})
+
 t.test('a tag is found even if the tag list, capped at TAGS_MAX, omits it', async t => {
   const netbox = await startNetBox(t)
   await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/16' })

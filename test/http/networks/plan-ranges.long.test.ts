@@ -48,7 +48,7 @@ t.test('ranges are listed by network, VRF and address, and paged', async t => {
     ['vrf=guest', [1]],
     ['network_id=net-1', [2, 3]],
     ['network_id=net-1&vrf=guest', []],
-    ['network_id=none', []],
+    ['network_id=net-999', []],
     ['ip=10.0.0.22', [1, 2]],
     ['ip=10.0.0.22&network_id=net-2', [1]],
     ['limit=2', [1, 2]],

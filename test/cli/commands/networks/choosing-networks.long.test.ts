@@ -85,9 +85,8 @@ t.test('addresses come from the first network with room', async t => {
     t.same(await values(`allocate ${options}`), ips, options)
   t.match(await cli('allocate --site paris'), { code: 1, err: /No network/ })
   t.match(await cli('allocate --tenant acme -k 250'), { code: 1, err: /free space/ })
-  for (const options of ['--site=', '-n net-4 --network='])
-    t.has(await cli(`allocate ${options}`), { code: 1 }, options)
-  for (const options of ['--vrf default', '--family 5', '--network-tags ,'])
+  t.has(await cli('allocate --site='), { code: 1 })
+  for (const options of ['--vrf default', '--family 5', '--network-tags ,', '-n net-4 --network='])
     t.has(await cli(`allocate ${options}`), { code: 2 }, options)
 })
 

@@ -12,7 +12,7 @@ import { expectAllocation, submit } from '../../../commands/submit.js'
 import { expiryListParameters } from '../../../lists/expiry-lists.js'
 import { answerSlowList, pageParameters } from '../../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../../options.js'
-import { formatId, notFound, parseId, requireId } from '../../../request/ids.js'
+import { formatId, networkIdFilter, notFound, requireId } from '../../../request/ids.js'
 import { ifMatchRevision, isNotModified } from '../../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../../route.js'
 import { takeWarningsAsHeader } from '../../../warnings/warnings.js'
@@ -247,10 +247,10 @@ const listAllocations = defineRoute({
   }),
   answers: { 200: { description: 'Allocations.', schema: listOf(views.Allocation.schema) } },
   handle: async (call, { query }) => {
+    const networkId = networkIdFilter(query.network_id)
     if (isSearch(query)) return listFound(call, query)
     if (query.sort !== undefined || query.expires_before !== undefined || query.conflict === true)
       return listExpiringOrConflicting(call, query)
-    const networkId = query.network_id === undefined ? null : parseId('Network', query.network_id)
     const render = (row: Allocation) => views.Allocation.toJson(row, call.view.reads)
     if (query.ip !== undefined) {
       if (query.all === true)
@@ -261,7 +261,6 @@ const listAllocations = defineRoute({
       )
       return { status: 200, body: `[${matching.map(render).join(',')}]` }
     }
-    if (query.network_id !== undefined && networkId === null) return { status: 200, body: '[]' }
     const filter = { networkId, ended: query.all ?? false }
     const { reads, scans } = call.view
     return answerSlowList(call, query, {

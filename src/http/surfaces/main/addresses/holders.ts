@@ -22,7 +22,7 @@ import {
 import { holderName } from '../../../commands/holder-fields.js'
 import { submit } from '../../../commands/submit.js'
 import { cursorParameter, invalidCursorError, KeyCursors } from '../../../lists/key-cursors.js'
-import { parseId, requireId } from '../../../request/ids.js'
+import { networkIdFilter, requireId } from '../../../request/ids.js'
 import { poolNotFound } from '../../../request/pool-names.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { addressText } from '../schemas.js'
@@ -83,7 +83,7 @@ const listHolders = defineRoute({
     const { reads } = call.view
     const { prefix = null, name = null, network_id: id, pool, limit = HOLDERS_PER_COMMAND } = query
     // No network has the id 0, so a malformed one matches nothing, as an unknown one does.
-    const networkId = id === undefined ? null : (parseId('Network', id) ?? 0)
+    const networkId = networkIdFilter(id)
     const filter = { prefix, name, networkId, ...(pool === undefined ? {} : inPool(pool, reads)) }
     const start = name ?? prefix ?? ''
     const [position = readCursor(query.after, start)] = cursors.read(query) ?? []

@@ -7,7 +7,7 @@ import type { Call } from '../../../call.js'
 import { type CommandResult, submit } from '../../../commands/submit.js'
 import { answerList, inMemoryList, pageParameters } from '../../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../../options.js'
-import { formatId, notFound, parseId, requireId } from '../../../request/ids.js'
+import { formatId, networkIdFilter, notFound, requireId } from '../../../request/ids.js'
 import { ifMatchRevision } from '../../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../../route.js'
 import { addressText, vrfName } from '../schemas.js'
@@ -117,7 +117,7 @@ async function findRanges(
 ): Promise<Row[]> {
   const { reads } = call.view
   const { plan } = reads
-  const networkId = networkText === undefined ? null : (parseId('Network', networkText) ?? 0)
+  const networkId = networkIdFilter(networkText)
   if (ip !== undefined) {
     const address = requireAddress('ip', ip)
     return vrfs

@@ -22,7 +22,12 @@ const text = (description: string) =>
   Type.Optional(Type.String({ minLength: 1, maxLength: 1024, description }))
 
 export const VlanFilter = Type.Object({
-  id: text('Only the VLAN with this id, such as num-1.'),
+  id: Type.Optional(
+    Type.String({
+      pattern: '^num-[0-9]{1,15}$',
+      description: 'Only the VLAN with this id, such as num-1.',
+    }),
+  ),
   value: Type.Optional(
     Type.Integer({ minimum: 1, maximum: VLAN_ID_MAX, description: 'Only this VLAN number.' }),
   ),
@@ -86,8 +91,7 @@ export async function findVlanRows(
 
 function* vlansByPool(reads: Reads, filter: VlanFilter): Candidates {
   const { id, name, value } = filter
-  const withId =
-    id === undefined ? undefined : reads.number(Number(/^num-(\d{1,15})$/.exec(id)?.[1] ?? 0))
+  const withId = id === undefined ? undefined : reads.number(Number(id.slice('num-'.length)))
   if (withId === null) return
   const number = value ?? withId?.value
   const claimsOf = (poolId: number): Iterable<NumberClaim | null> => {
