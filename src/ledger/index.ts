@@ -306,7 +306,14 @@ export { asNetwork } from './space/networks/outside-networks.js'
 export { NEARLY_FULL_PERCENT, type OutsideRanges } from './space/networks/outside-ranges.js'
 export { HOSTS_PER_REGION, isRegionCidr } from './space/networks/region-cidr.js'
 export type { RegionFigures, RegionTotals } from './space/networks/region-figures.js'
-export { type LabelKey, labelForm, labelKeys, labelSlugOf } from './space/networks/tag-forms.js'
+export {
+  formWithoutSymbols,
+  type LabelKey,
+  labelForm,
+  labelKeys,
+  labelSlugOf,
+  withSpelledSymbols,
+} from './space/networks/tag-forms.js'
 export type { Nesting, RelatedNetworks } from './space/networks/tree-queries.js'
 export { DEFAULT_VRF_ID, DEFAULT_VRF_NAME, rdOf } from './space/networks/vrf-table.js'
 export {

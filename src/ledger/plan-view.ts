@@ -29,6 +29,7 @@ import { type HostsAt, hostsAt } from './core/dns/hosts-at.js'
 import type { Allocation, Network, NumberClaim, NumberPool, Vrf } from './core/entities.js'
 import type { Change } from './core/history/change.js'
 import type { Outcome, Refusal } from './core/outcomes.js'
+import { COMMAND_VERSION } from './declarations/command-versions.js'
 import { TIME_MS_MAX } from './declarations/iso-time.js'
 import type { DeletionCommand } from './features/deletion/commands.js'
 import { type DeletionPreview, previewDeletion } from './features/deletion/deletion-plan.js'
@@ -128,7 +129,7 @@ export class PlanView extends NextFreeView {
     filter: NetworkFilter,
     { inherited = false, among }: MatchOptions = {},
   ): readonly Network[] {
-    const own = NetworkSearch.of(this.#context(null), filter)
+    const own = NetworkSearch.of(this.#filterContext(), filter)
     if (isFailure(own)) return []
     const search = (inherited ? own.withInherited(ALL_SHOWN) : null) ?? own
     const indexed = search.candidates(among?.length ?? Number.POSITIVE_INFINITY)
@@ -144,7 +145,7 @@ export class PlanView extends NextFreeView {
 
   /** @param text a slug or a name */
   wantedLabel(key: LabelKey, text: string): WantedLabel {
-    const context = this.#context()
+    const context = this.#filterContext()
     return wantedLabel(context, key, text, tag => context.tagUses.count(tag) > 0)
   }
 
@@ -152,9 +153,9 @@ export class PlanView extends NextFreeView {
   networksLabelled(label: WantedLabel): readonly Network[] {
     const { key, matches } = label
     const found: Network[] = []
-    for (const term of new Set(labelTerms(label)))
-      for (const owner of this.state().space.index.withLabel(term))
-        if (matches(labelValueOf(owner, key))) addWithHeirs(found, owner, key)
+    const { index } = this.state().space
+    for (const owner of new Set(labelTerms(label).flatMap(term => [...index.withLabel(term)])))
+      if (matches(labelValueOf(owner, key))) addWithHeirs(found, owner, key)
     return found
   }
 
@@ -376,10 +377,19 @@ export class PlanView extends NextFreeView {
     return replayFor(this.#context(principal, revision), key)
   }
 
+  /** A list is not replicated, so its filters are exact even before an upgrade is finished. */
+  #filterContext(): CommandContext {
+    return this.#context(null, 0, 0, COMMAND_VERSION)
+  }
+
   /** The origin matters only to what is written. */
-  #context(principal: Principal | null = null, revision = 0, nowMs = 0): CommandContext {
+  #context(
+    principal: Principal | null = null,
+    revision = 0,
+    nowMs = 0,
+    version = this.state().cluster?.commandVersion ?? 1,
+  ): CommandContext {
     const state = this.state()
-    const version = state.cluster?.commandVersion ?? 1
     const context = new CommandContext(
       this.rows,
       state,

@@ -225,6 +225,7 @@ export {
   tagsAfter,
   tagValue,
 } from './tag-fields.js'
+export { anyValueKeyOf, anyValuePattern, matchesTagPattern, tagKeyOf } from './tag-patterns.js'
 export { fillTemplate, type Placeholders } from './template.js'
 export { timestamp } from './timestamp.js'
 export {

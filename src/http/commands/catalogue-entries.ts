@@ -2,7 +2,14 @@
 // the catalogue gets an implicit entry, whose id is a hash of the tag. The catalogue holds the tags that were created
 // explicitly, with a colour and a description.
 
-import { type Details, type LabelKey, labelSlugOf, TAGS_MAX, type Tag } from '../../ledger/index.js'
+import {
+  type Details,
+  type LabelKey,
+  labelSlugOf,
+  TAGS_MAX,
+  type Tag,
+  withSpelledSymbols,
+} from '../../ledger/index.js'
 import { type EntryKey, entryKeyOf, slugOf } from '../../lib/index.js'
 import type { Reads } from '../../service/index.js'
 
@@ -144,13 +151,25 @@ function implicitEntry(tag: string): CatalogueEntry {
 function namesOf(
   tag: string,
   title: string | null,
-  slugify: (text: string) => string = slugOf,
+  slugify?: (text: string) => string,
 ): Pick<CatalogueEntry, 'tag' | 'name' | 'slug'> {
   const key = entryKeyOf(tag) ?? null
   const value = key === null ? tag : tag.slice(key.length + 1)
+  const toSlug = slugify ?? (key === null ? slugOf : netboxSlugOfLabel)
   // An entry with a title had its slug chosen explicitly, so keep it unchanged.
-  const slug = title !== null && isSlug(value) ? value : slugify(value)
+  const slug = title !== null && isSlug(value) ? value : toSlug(value)
   return { tag, name: title ?? value, slug }
+}
+
+/** NetBox clients filter and group by slug, so `C#` and `C++` must not both become `c`. */
+function netboxSlugOfLabel(value: string): string {
+  return slugOf(withSpelledSymbols(value))
+}
+
+/** Whether the text is the label's slug without its emoji, or without its symbols too. Labels can share such a slug. */
+export function hasShortSlug(tag: string, text: string): boolean {
+  const value = tag.slice(tag.indexOf('=') + 1)
+  return text === slugOf(value) || text === netboxSlugOfLabel(value)
 }
 
 export function isSlug(text: string): boolean {

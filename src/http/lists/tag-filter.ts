@@ -1,11 +1,13 @@
 // The `tags` list parameter: matches items that have any of the given tags.
 import { Type } from '@sinclair/typebox'
+import { matchesTagPattern } from '../../lib/index.js'
 
 const CHARACTERS_MAX = 1000
 
 export const tagsParameter = Type.String({
   maxLength: CHARACTERS_MAX,
-  description: 'Comma-separated; matches any of them. `key` also matches `key=value`.',
+  description:
+    'Comma-separated; matches any of these whole tags. `key=*` matches `key` with any value or none.',
 })
 
 /** The tags to match: each comma-separated part, plus the whole text, because a tag may contain commas. */
@@ -31,7 +33,6 @@ function withoutEmptyValue(tag: string): string {
 /** @returns a test for having any requested tag; if none was requested, everything matches */
 export function tagMatcher(text: string | undefined): (tags: readonly string[]) => boolean {
   const requested = [...new Set(requestedTags(text).map(tag => tag.normalize('NFC')))]
-  const isRequested = (tag: string) =>
-    requested.some(wanted => tag === wanted || tag.startsWith(`${wanted}=`))
+  const isRequested = (tag: string) => requested.some(wanted => matchesTagPattern(tag, wanted))
   return tags => requested.length === 0 || tags.some(tag => isRequested(tag.normalize('NFC')))
 }

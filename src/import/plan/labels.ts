@@ -10,8 +10,8 @@ export class Labels {
   /** `key=slug` → the tag. Read when first needed. */
   #tags: Map<string, string> | null = null
 
-  /** Like `#tags`, for the slugs that the NetBox API shows. */
-  readonly #byNetboxSlug = new Map<string, string>()
+  /** Like `#tags`, for the slugs that NetBox would make. It has null for a slug that several labels share. */
+  readonly #byNetboxSlug = new Map<string, string | null>()
 
   /** The rows that give new tenants and sites their names. */
   readonly newRows: PlannedRow[] = []
@@ -62,7 +62,11 @@ export class Labels {
 
   #find(key: string, name: string): string | undefined {
     this.#tags ??= this.#known()
-    return this.#tags.get(`${key}=${labelSlugOf(name)}`) ?? this.#byNetboxSlug.get(`${key}=${name}`)
+    return (
+      this.#tags.get(`${key}=${labelSlugOf(name)}`) ??
+      this.#byNetboxSlug.get(`${key}=${name}`) ??
+      undefined
+    )
   }
 
   /** As from a running NetBox, the tag has the slug and the catalogue the name. Failing that, the tag has the name. */
@@ -93,7 +97,9 @@ export class Labels {
       const slug = `${key}=${labelSlugOf(title ?? value)}`
       if (!tags.has(slug)) tags.set(slug, tag)
       const netboxSlug = `${key}=${slugOf(value)}`
-      if (!this.#byNetboxSlug.has(netboxSlug)) this.#byNetboxSlug.set(netboxSlug, tag)
+      const earlier = this.#byNetboxSlug.get(netboxSlug)
+      if (earlier === undefined) this.#byNetboxSlug.set(netboxSlug, tag)
+      else if (earlier !== tags.get(slug)) this.#byNetboxSlug.set(netboxSlug, null)
     }
     // A defined slug counts more than a defined name, and both count more than a tag that merely looks like them.
     const defined = known.filter(({ title }) => title)

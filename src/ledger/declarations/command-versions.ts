@@ -282,6 +282,9 @@ export const READ_BACK_VERSION = 21
 /** From this version, labels that differ in their symbols, such as the tenants `C#` and `C++`, are different labels. */
 export const DISTINCT_LABELS_VERSION = 21
 
+/** From this version, a network filter for the tag `dmz` does not select `dmz=no`, and `dmz=*` selects any value. */
+export const WHOLE_TAG_VERSION = 21
+
 /** From this version, an imported row is refused if its object has changed since the file was exported. */
 export const EDITED_EXPORT_VERSION = 21
 

@@ -2,7 +2,7 @@
 // and be sent an empty list for the second. The old name of a renamed site is refused too, because its hosts still
 // exist. A confined caller learns only of what they see or saw.
 import { labelForm, type WantedLabel } from '../../ledger/index.js'
-import { tagValue } from '../../lib/index.js'
+import { matchesTagPattern, tagValue } from '../../lib/index.js'
 import { lostLabelKey, lostTagKey, type Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { ANY_CHANGE } from '../history/changes/search-changes.js'
@@ -24,7 +24,7 @@ export type AskingList = {
   readonly hasEntries: () => Promise<boolean>
 }
 
-/** @param tag `key` also stands for `key=value` */
+/** @param tag a whole tag, or `key=*` for any value */
 export async function tagHistoryOf(
   access: Access,
   tag: string,
@@ -36,7 +36,7 @@ export async function tagHistoryOf(
   const lost = lostTagKey(wanted)
   const isKnown =
     reads.tagUses().count(wanted) > 0 ||
-    existsNow(reads, one => `${one.normalize('NFC')}=`.startsWith(`${wanted}=`)) ||
+    existsNow(reads, one => matchesTagPattern(one.normalize('NFC'), wanted)) ||
     (await wasLost(access, lost, signal))
   if (!isKnown) return 'unknown'
   const site = tagValue([wanted], 'site')

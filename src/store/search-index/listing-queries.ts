@@ -23,11 +23,11 @@ export type ListingFilter = {
   readonly vrfId: number | null
   readonly within: Cidr | null
   readonly states: readonly ListingState[]
-  /** Matches any of these tags; `key` also matches `key=value`. */
+  /** Matches any of these tag patterns. */
   readonly tags: readonly string[]
   /** The whole host name, in any case. */
   readonly hostname?: string | null
-  /** A part of the owner, in any case. */
+  /** The whole owner, in any case. */
   readonly owner: string | null
   /** A custom field with this whole value, in any case; with any value if that is null. */
   readonly field: { readonly name: string; readonly value: string | null } | null
@@ -65,7 +65,7 @@ export type ListingPage = {
 
 /** A condition that the search index can test. Texts are compared in any case, except for tags. */
 export type IndexTerm =
-  /** `key` also matches `key=value`. */
+  /** A whole tag, or `key=*` for any value. */
   | { readonly type: 'tag'; readonly text: string }
   /** A part of the host name, owner, device type, location or description, or of a searchable custom field. */
   | { readonly type: 'text'; readonly text: string }

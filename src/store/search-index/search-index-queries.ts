@@ -62,7 +62,7 @@ export type AddressQuery = {
   readonly orTags?: readonly string[]
   /** Empty means all fields. */
   readonly fields: readonly SearchField[]
-  /** Matches any of these tags; `key` also matches `key=value`. */
+  /** Matches any of these tag patterns. */
   readonly tags: readonly string[]
   readonly order: AddressOrder
   readonly descending: boolean

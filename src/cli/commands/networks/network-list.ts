@@ -19,7 +19,7 @@ type Options = LabelOptions & {
   vlan?: number
   parent?: string
   family?: Family
-  inherited?: true
+  inherited?: boolean
 }
 
 const isNearlyFull = ({ percent, percent_outside_ranges: outside = 0 }: Api.Fullness): boolean =>
@@ -46,7 +46,7 @@ const columnsOf = (hasSeveralVrfs: boolean): readonly Column<Row>[] => [
 export function listCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('list'))
     .description('list the networks of a VRF as a tree, with their utilisation')
-    .option('--vrf <name>', 'VRF to list (default: default)')
+    .option('--vrf <name>', 'VRF to list (default: default; with --tenant, --site or --role, all)')
     .addOption(
       new Option('-A, --all-vrfs', 'list the networks of all VRFs').conflicts(['vrf', 'cidr']),
     )
@@ -56,10 +56,9 @@ export function listCommand(io: ProcessIo): Command {
     .option('--parent <id|cidr>', 'only subnets of this network, at any depth', nonEmpty)
     .option('--family <4|6>', 'only networks of this address family', addressFamily)
   for (const label of LABELS) command.option(`--${label} <name>`, `only with this ${label}`)
-  command.option(
-    '--inherited',
-    'include networks that inherit the --tenant or --site from a parent network',
-  )
+  command
+    .option('--inherited', 'include networks that inherit the --tenant or --site (default)')
+    .option('--no-inherited', 'only networks that have the --tenant or --site themselves')
   return command.action(async (options: Options) => {
     const { client, output } = contextOf(command, io)
     const { vrf, cidr, allVrfs, tenant, site, role, status, tags, vlan, parent, family } = options
@@ -75,8 +74,9 @@ export function listCommand(io: ProcessIo): Command {
     const tree = isTree ? inTreeOrder(answer) : answer
     const rows = isTree && output.sort === null ? withDepths(tree) : tree
     await showList(output, { answer, rows, columns, emptyText: 'No networks found.' })
-    if (!isTree || output.columns === null || (vrf ?? cidr ?? parent ?? allVrfs) !== undefined)
-      return
+    const isOfDefaultVrf =
+      (vrf ?? cidr ?? parent ?? allVrfs ?? tenant ?? site ?? role) === undefined
+    if (!isTree || output.columns === null || !isOfDefaultVrf) return
     if ((await vrfNames(client)).length > 1)
       io.stderr(`${output.paint.faint('This is VRF default; --all-vrfs shows the others too.')}\n`)
   })

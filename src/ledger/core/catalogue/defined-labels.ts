@@ -1,6 +1,6 @@
 // Finds the defined tenant, site or role that a label's value stands for. A definition counts only if it has a name.
 import { tagValue } from '../../../lib/index.js'
-import { type LabelKey, labelForm } from '../../space/networks/tag-forms.js'
+import type { LabelKey } from '../../space/networks/tag-forms.js'
 import type { Tag } from './entities.js'
 
 export type DefinedLabel = {
@@ -14,7 +14,11 @@ export class DefinedLabels {
   readonly #byForm = new Map<string, DefinedLabel>()
 
   /** @param tags in id order, because the oldest definition wins a tie */
-  constructor(key: LabelKey, tags: readonly Tag[]) {
+  constructor(
+    key: LabelKey,
+    tags: readonly Tag[],
+    private readonly formOf: (text: string) => string,
+  ) {
     const labels = tags.flatMap(({ name: tag, details }) => {
       const value = tagValue([tag], key)
       return value !== null && details?.title ? [{ value, name: details.title }] : []
@@ -22,7 +26,7 @@ export class DefinedLabels {
     for (const field of ['value', 'name'] as const)
       for (const label of labels) {
         const spelling = label[field]
-        const form = labelForm(spelling)
+        const form = formOf(spelling)
         if (!this.#bySpelling.has(spelling)) this.#bySpelling.set(spelling, label)
         if (!this.#byForm.has(form)) this.#byForm.set(form, label)
       }
@@ -31,6 +35,6 @@ export class DefinedLabels {
   /** An exact spelling counts more than a similar one, and a slug counts more than a name. */
   find(text: string): DefinedLabel | null {
     if (this.#bySpelling.size === 0) return null
-    return this.#bySpelling.get(text) ?? this.#byForm.get(labelForm(text)) ?? null
+    return this.#bySpelling.get(text) ?? this.#byForm.get(this.formOf(text)) ?? null
   }
 }

@@ -3,7 +3,7 @@
 import { RESTORE_VERSION, STALE_VALUE_VERSION } from '../../declarations/command-versions.js'
 import { count, maybe, text, texts, time } from '../../declarations/field.js'
 import { type RecordOf, record } from '../../declarations/record.js'
-import { labelForm } from '../../space/networks/tag-forms.js'
+import { labelFormAt } from '../../space/networks/tag-forms.js'
 import type { CommandContext } from '../command-context.js'
 
 /** Older ones are forgotten, because restoring an object with a site label reads them all. */
@@ -83,11 +83,12 @@ export function traceSite(
   let isAnotherSite = false
   /** While the site was deleted, any change of its name concerned another site. */
   let deletedUntil = 0
+  const formOf = labelFormAt(version)
   // A site with a display name is a site of its own, however much its slug resembles another.
   const isMeant = (other: string | null): boolean =>
     other === name ||
     (other !== null &&
-      labelForm(other) === labelForm(name) &&
+      formOf(other) === formOf(name) &&
       !catalogue.tagNamed(`site=${name}`)?.details?.title)
   for (const { id, timeMs, names, newName, undoneBy } of changes) {
     if (id < deletedUntil) continue

@@ -1,5 +1,14 @@
 // Finds the networks that match a filter, through the index of whichever condition the fewest meet.
-import { DEFAULT_STATUS, isFailure, statusOf, tagValue } from '../../../lib/index.js'
+
+import {
+  anyValueKeyOf,
+  DEFAULT_STATUS,
+  isFailure,
+  matchesTagPattern,
+  statusOf,
+  tagValue,
+} from '../../../lib/index.js'
+import { WHOLE_TAG_VERSION } from '../../declarations/command-versions.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import type { Family } from '../../space/address/family.js'
 import { type Cidr, lastAddress, networkRange, rangeContains } from '../../space/address/range.js'
@@ -24,7 +33,7 @@ type Place = { readonly vrfId: number; readonly cidr: Cidr | null; readonly pare
 
 export class NetworkSearch {
   readonly #families: readonly Family[]
-  readonly #tags: ReadonlySet<string>
+  readonly #tagPatterns: readonly string[]
   readonly #labels: WantedLabel[] = []
 
   private constructor(
@@ -36,7 +45,7 @@ export class NetworkSearch {
   ) {
     const family = filter.family ?? place.parent?.family
     this.#families = family ? [family] : [4, 6]
-    this.#tags = new Set(filter.tags.map(composed))
+    this.#tagPatterns = [...new Set(filter.tags.map(composed))]
     const isInUse = (tag: string) => this.#setsOf([tag]).length > 0
     for (const key of labelKeys) {
       const text = filter[key]
@@ -90,8 +99,19 @@ export class NetworkSearch {
           this.inheritsFrom ? labelValueOf(node, key, this.inheritsFrom) : tagValue(tags, key),
         ),
       ) &&
-      (this.#tags.size === 0 || tags.some(tag => tagTerms(tag).some(term => this.#tags.has(term))))
+      (this.#tagPatterns.length === 0 || tags.some(tag => this.#isWantedTag(tag)))
     )
+  }
+
+  #isWantedTag(tag: string): boolean {
+    if (this.context.version < WHOLE_TAG_VERSION)
+      return tagTerms(tag).some(term => this.#tagPatterns.includes(term))
+    const whole = composed(tag)
+    return this.#tagPatterns.some(pattern => matchesTagPattern(whole, pattern))
+  }
+
+  #indexTermOf(pattern: string): string {
+    return this.context.version < WHOLE_TAG_VERSION ? pattern : (anyValueKeyOf(pattern) ?? pattern)
   }
 
   /**
@@ -158,7 +178,8 @@ export class NetworkSearch {
     const conditions: (readonly string[])[] = []
     const own = this.#labels.filter(label => !this.#mayBeInherited(label))
     if (own.length > 0) conditions.push(labelTerms(...own))
-    if (this.#tags.size > 0) conditions.push([...this.#tags])
+    if (this.#tagPatterns.length > 0)
+      conditions.push(this.#tagPatterns.map(pattern => this.#indexTermOf(pattern)))
     if (vlanId !== null) conditions.push([vlanTerm(vlanId)])
     if (status !== null && status !== DEFAULT_STATUS)
       conditions.push([composed(`status=${status}`)])

@@ -17,7 +17,7 @@ export const NetworkFilter = record({
   parentCidr: maybe(text),
   family: maybe(oneOf(families)),
   vlanId: maybe(number),
-  /** Any of them. `key` also matches `key=value`. */
+  /** Any of these whole tags. `key=*` matches `key` with any value or none. */
   tags: texts,
   /** Each a slug or a name. */
   tenant: maybe(text),

@@ -1,6 +1,9 @@
 // The tenant, site or role that a filter names by its slug or its name.
-import { DEFINED_NAME_VERSION } from '../../declarations/command-versions.js'
-import { type LabelKey, labelForm } from '../../space/networks/tag-forms.js'
+import {
+  DEFINED_NAME_VERSION,
+  DISTINCT_LABELS_VERSION,
+} from '../../declarations/command-versions.js'
+import { formWithoutSymbols, type LabelKey, labelFormAt } from '../../space/networks/tag-forms.js'
 import type { CommandContext } from '../command-context.js'
 import { oncePerCommand } from '../read-budget.js'
 
@@ -10,6 +13,8 @@ export type WantedLabel = {
   readonly value: string
   /** The `labelForm` of every value that matches is among these. Indexes are keyed by it. */
   readonly forms: readonly string[]
+  /** Before `DISTINCT_LABELS_VERSION`, the forms come from `formWithoutSymbols` instead. */
+  readonly ignoresSymbols?: boolean
   /** Whether a tag with this value means the same tenant, site or role. */
   readonly matches: (value: string | null) => boolean
 }
@@ -22,18 +27,20 @@ export function wantedLabel(
   isInUse: (tag: string) => boolean,
 ): WantedLabel {
   if (context.version < DEFINED_NAME_VERSION) return preferTagInUse(context, key, text, isInUse)
-  const labels = context.catalogue.definedLabels(key)
+  const formOf = labelFormAt(context.version)
+  const labels = context.catalogue.definedLabels(key, context.version)
   const defined = labels.find(text)
   const spellings = defined === null ? [text] : [defined.value, defined.name]
-  const forms = [...new Set(spellings.map(labelForm))]
+  const forms = [...new Set(spellings.map(formOf))]
   const matches = (value: string | null): boolean =>
-    value !== null && forms.includes(labelForm(value)) && labels.find(value) === defined
-  return { key, value: defined?.value ?? text, forms, matches }
+    value !== null && forms.includes(formOf(value)) && labels.find(value) === defined
+  const ignoresSymbols = context.version < DISTINCT_LABELS_VERSION
+  return { key, value: defined?.value ?? text, forms, ignoresSymbols, matches }
 }
 
 /** Equal for all values that mean the same tenant, site or role. */
 export function labelGroupOf(context: CommandContext, key: LabelKey, value: string): string {
-  return labelForm(wantedLabel(context, key, value, () => true).value)
+  return labelFormAt(context.version)(wantedLabel(context, key, value, () => true).value)
 }
 
 function preferTagInUse(
@@ -46,14 +53,14 @@ function preferTagInUse(
   const tag = `${key}=${text}`
   const isSlug = catalogue.tagNamed(tag) !== null || isInUse(tag)
   const wanted = isSlug ? text : (valuesByTitle(context, key).get(text) ?? text)
-  const form = labelForm(wanted)
+  const form = formWithoutSymbols(wanted)
   const isNamed = (value: string) => Boolean(catalogue.tagNamed(`${key}=${value}`)?.details?.title)
   const matches = (value: string | null): boolean => {
     if (value === null || value === wanted) return value !== null
     // Two entries that each have a name are two tenants or sites, however alike their slugs are.
-    return labelForm(value) === form && !(isNamed(value) && isNamed(wanted))
+    return formWithoutSymbols(value) === form && !(isNamed(value) && isNamed(wanted))
   }
-  return { key, value: wanted, forms: [form], matches }
+  return { key, value: wanted, forms: [form], ignoresSymbols: true, matches }
 }
 
 function valuesByTitle(context: CommandContext, key: LabelKey): ReadonlyMap<unknown, string> {

@@ -9,7 +9,8 @@ import {
   type StoredCatalogue,
   type Tag,
 } from '../../core/catalogue/entities.js'
-import type { LabelKey } from '../../space/networks/tag-forms.js'
+import { COMMAND_VERSION } from '../../declarations/command-versions.js'
+import { type LabelKey, labelFormAt } from '../../space/networks/tag-forms.js'
 import type { UndoList } from '../../space/undo-list.js'
 import { UndoableMap } from '../../space/undoable-map.js'
 import type { GenericEntityRows } from '../kinds.js'
@@ -21,7 +22,8 @@ export interface CatalogueView {
   tagNamed(name: string): Tag | null
   /** In id order. */
   tags(): readonly Tag[]
-  definedLabels(key: LabelKey): DefinedLabels
+  /** @param version the command version whose rule compares spellings; by default the newest */
+  definedLabels(key: LabelKey, version?: number): DefinedLabels
   customField(id: number): CustomField | null
   customFieldNamed(entityType: FieldEntity, fieldName: string): CustomField | null
   /** In id order. */
@@ -38,7 +40,7 @@ export class Catalogue implements CatalogueView {
   /** Every allocation asks for its size, which costs no call. */
   readonly customFieldsById: ReadonlyMap<number, CustomField>
   /** Derived from the tags when it is first needed. */
-  readonly #definedLabels = new Map<LabelKey, DefinedLabels>()
+  readonly #definedLabels = new Map<string, DefinedLabels>()
   readonly #undo: UndoList
   #settings: Settings | null = null
 
@@ -73,9 +75,11 @@ export class Catalogue implements CatalogueView {
     return [...this.#tags.values()].sort((a, b) => a.id - b.id)
   }
 
-  definedLabels(key: LabelKey): DefinedLabels {
-    const labels = this.#definedLabels.get(key) ?? new DefinedLabels(key, this.tags())
-    this.#definedLabels.set(key, labels)
+  definedLabels(key: LabelKey, version = COMMAND_VERSION): DefinedLabels {
+    const id = `${key} ${version}`
+    const labels =
+      this.#definedLabels.get(id) ?? new DefinedLabels(key, this.tags(), labelFormAt(version))
+    this.#definedLabels.set(id, labels)
     return labels
   }
 

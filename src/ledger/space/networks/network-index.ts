@@ -4,20 +4,33 @@ import type { Network } from '../../core/entities.js'
 import type { Family } from '../address/family.js'
 import { rootKey } from './network-forest.js'
 import type { NetworkNode } from './network-node.js'
-import { composed, type LabelKey, labelForm, labelKeys } from './tag-forms.js'
+import { composed, formWithoutSymbols, type LabelKey, labelForm, labelKeys } from './tag-forms.js'
 
 /** A tag, and the part before its `=`, are their own terms. No tag begins with `=`, as the other terms do. */
 export const vlanTerm = (vlanId: number): string => `=${vlanId}`
 /** The term of several labels is theirs joined, in the order of `labelKeys`. */
 const labelTerm = (key: LabelKey, form: string): string => `=${key}=${form}`
 
-type LabelForms = { readonly key: LabelKey; readonly forms: readonly string[] }
+/**
+ * Every label is indexed without its symbols, as older command versions look it up. A label that has symbols is also
+ * indexed under its `labelForm`, with this prefix.
+ */
+const SPELLED = '+'
+
+type LabelForms = {
+  readonly key: LabelKey
+  readonly forms: readonly string[]
+  /** The forms come from `formWithoutSymbols`. */
+  readonly ignoresSymbols?: boolean
+}
 
 /** A network that has all the labels has one of these terms. @param labels in the order of `labelKeys` */
 export function labelTerms(...labels: readonly LabelForms[]): string[] {
   let terms = ['']
-  for (const { key, forms } of labels)
-    terms = terms.flatMap(others => forms.map(form => others + labelTerm(key, form)))
+  for (const { key, forms, ignoresSymbols } of labels) {
+    const indexed = ignoresSymbols ? forms : forms.flatMap(form => [form, SPELLED + form])
+    terms = terms.flatMap(others => indexed.map(form => others + labelTerm(key, form)))
+  }
   return terms
 }
 
@@ -41,7 +54,7 @@ export class NetworkIndex {
   }
 
   put(node: NetworkNode): void {
-    for (const term of ownLabelTerms(node.network))
+    for (const term of ownLabelTerms(node.network).flat())
       valueAt(this.#labelled, term, new Set()).add(node)
     if (tagValue(node.network.tags, 'status') !== null) this.withStatus.add(node)
     const key = rootKey(node.network.vrfId, node.network.family)
@@ -55,7 +68,7 @@ export class NetworkIndex {
   }
 
   delete(node: NetworkNode): void {
-    for (const term of ownLabelTerms(node.network)) {
+    for (const term of ownLabelTerms(node.network).flat()) {
       const nodes = this.#labelled.get(term)
       if (nodes?.delete(node) && nodes.size === 0) this.#labelled.delete(term)
     }
@@ -71,18 +84,23 @@ export class NetworkIndex {
   }
 }
 
-/** In the order of `labelKeys`. */
-function ownLabelTerms({ tags }: Network): string[] {
-  return labelKeys.flatMap(key => {
+/** The terms of each label, in the order of `labelKeys`. */
+function ownLabelTerms({ tags }: Network): string[][] {
+  return labelKeys.map(key => {
     const value = tagValue(tags, key)
-    return value === null ? [] : labelTerm(key, labelForm(value))
+    if (value === null) return []
+    const plain = formWithoutSymbols(value)
+    const spelled = labelForm(value)
+    const forms = plain === spelled ? [plain] : [plain, SPELLED + spelled]
+    return forms.map(form => labelTerm(key, form))
   })
 }
 
 function termsOf(network: Network): string[] {
   const { tags, subnet } = network
   const terms: string[] = []
-  for (const term of ownLabelTerms(network)) terms.push(term, ...terms.map(others => others + term))
+  for (const own of ownLabelTerms(network))
+    terms.push(...own.flatMap(term => [term, ...terms.map(others => others + term)]))
   for (const tag of tags) terms.push(...tagTerms(tag))
   if (subnet?.vlanId) terms.push(vlanTerm(subnet.vlanId))
   return terms

@@ -2,7 +2,7 @@
 // replaced whole, keyed by its kind and `ref`, its id in the replicated state. Its "facts" are its tags, device type
 // and owner, stored as numeric codes. Its "words" are its searchable text. An occupant that covers several addresses
 // also has a row in `spans`, so that it can be found by any address in its range.
-import { assert } from '../../../lib/index.js'
+import { anyValuePattern, assert, tagKeyOf } from '../../../lib/index.js'
 import type { Database, Statement } from '../../open.js'
 import { INDEXED_TEXT_SQL } from '../full-text.js'
 import type { IndexedOccupant } from '../occupant.js'
@@ -230,13 +230,10 @@ function hostFlag({ isHost }: IndexedOccupant): number | null {
   return isHost ? 1 : null
 }
 
-/** A `key=value` tag can also be found by its key alone. */
+/** A `key=value` tag is also stored as `key=*`, so that a query for any value needs one code. */
 function searchTags(tags: readonly string[]): readonly string[] {
   if (tags.length === 0) return tags
   const searchable = new Set(tags)
-  for (const tag of tags) {
-    const end = tag.indexOf('=')
-    if (end !== -1) searchable.add(tag.slice(0, end))
-  }
+  for (const tag of tags) if (tag.includes('=')) searchable.add(anyValuePattern(tagKeyOf(tag)))
   return [...searchable]
 }

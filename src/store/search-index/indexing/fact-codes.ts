@@ -1,4 +1,5 @@
 // Interns "facts" (device types, owners and tags) as numeric codes in the search index, since many rows share them.
+import { anyValueKeyOf } from '../../../lib/index.js'
 import type { Database, Statement } from '../../open.js'
 
 export const FACT_DEVICE = 0
@@ -44,4 +45,11 @@ export function formatFactsColumn(codes: readonly number[]): string {
 /** The substring that matches this code in the `facts` column. */
 export function factSearchToken(code: number): string {
   return ` ${code} `
+}
+
+/** The names of the facts that a tag pattern selects. */
+export function tagFactsOf(pattern: string): string[] {
+  const composed = pattern.normalize('NFC')
+  const key = anyValueKeyOf(composed)
+  return key === null ? [composed] : [composed, key]
 }

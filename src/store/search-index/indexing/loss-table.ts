@@ -9,7 +9,7 @@ import {
   macsOfImage,
   tagsIn,
 } from '../../../ledger/index.js'
-import { foldCase } from '../../../lib/index.js'
+import { anyValuePattern, foldCase } from '../../../lib/index.js'
 import type { Database } from '../../open.js'
 import { packChangePosition } from '../../tables/change-encoding.js'
 import { RowInserter } from './row-inserter.js'
@@ -29,7 +29,7 @@ export function liveKeysOf(image: Image | null, field: HostField): readonly stri
   return typeof image.hostname === 'string' ? [hostKeyOf(image.hostname)] : []
 }
 
-/** No host name or MAC begins with a line break. @param tag a whole tag, or the part before its `=` */
+/** No host name or MAC begins with a line break. @param tag a whole tag, or `key=*` for any value */
 export const lostTagKey = (tag: string): string => `\n${tag.normalize('NFC')}`
 export const lostLabelKey = (key: LabelKey, form: string): string => `\n=${key}=${form}`
 
@@ -51,7 +51,7 @@ function lostTagKeysOf({ action, entity, before, after }: Change): string[] {
       const value = tag.slice(name.length + 1)
       return [
         lostTagKey(tag),
-        lostTagKey(name),
+        lostTagKey(anyValuePattern(name)),
         ...label.map(key => lostLabelKey(key, labelForm(value))),
       ]
     })

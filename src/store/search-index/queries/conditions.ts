@@ -2,7 +2,7 @@
 // and, where an index applies, a source of candidates. "Facts" are tags, device types and owners, as numeric codes.
 import { foldCase } from '../../../lib/index.js'
 import { macQuery, otherMacParts, wordQuery } from '../full-text.js'
-import { FACT_TAG, type FactCodes, factSearchToken } from '../indexing/fact-codes.js'
+import { FACT_TAG, type FactCodes, factSearchToken, tagFactsOf } from '../indexing/fact-codes.js'
 import { KIND_GATEWAY, STATUS_ALLOCATED, STATUS_RESERVED } from '../occupant.js'
 import { addressKey, FIRST_IPV6_ROW_ID, ipv4Id, lastRowIdOfAddress } from '../row-keys.js'
 import type { AddressQuery, SearchField } from '../search-index-queries.js'
@@ -64,7 +64,8 @@ export function allOr(conditions: readonly Condition[], other: Condition): Condi
 /** Matches any of the tags. */
 export function tagCondition(tags: readonly string[], facts: FactCodes): Condition {
   const codes = tags
-    .map(tag => facts.find(FACT_TAG, tag.normalize('NFC')))
+    .flatMap(tagFactsOf)
+    .map(name => facts.find(FACT_TAG, name))
     .filter(code => code !== null)
   const query = factsQuery([codes])
   return { check: factsCheck('o', [codes]), sources: idSources(query === null ? [] : [query]) }

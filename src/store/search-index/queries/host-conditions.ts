@@ -1,6 +1,6 @@
 // Translates a host query's non-address filters to SQL: a per-row check (the row's alias is `h`) and, where an index
 // applies, a source of candidates. "Facts" are tags, owners and device types, stored as numeric codes.
-import { foldCase } from '../../../lib/index.js'
+import { anyValuePattern, foldCase } from '../../../lib/index.js'
 import { pairQuery, wordQuery } from '../full-text.js'
 import { FACT_DEVICE, FACT_OWNER, FACT_TAG, type FactCodes } from '../indexing/fact-codes.js'
 import type { HostQuery } from '../search-index-queries.js'
@@ -55,13 +55,18 @@ export function hostConditions(
 function requiredFactCodes(query: HostQuery, facts: FactCodes): number[][] {
   const { tags, anyTag, owner, deviceType } = query
   const groups: (readonly [kind: number, names: readonly string[]])[] = []
-  if (anyTag && tags.length > 0) groups.push([FACT_TAG, tags])
-  else for (const tag of tags) groups.push([FACT_TAG, [tag]])
+  if (anyTag && tags.length > 0) groups.push([FACT_TAG, tags.flatMap(factsOfTag)])
+  else for (const tag of tags) groups.push([FACT_TAG, factsOfTag(tag)])
   if (owner !== null) groups.push([FACT_OWNER, [foldCase(owner)]])
   if (deviceType !== null) groups.push([FACT_DEVICE, [foldCase(deviceType)]])
   const codes = (kind: number, names: readonly string[]) =>
     names.map(name => facts.find(kind, name)).filter(code => code !== null)
   return groups.map(([kind, names]) => codes(kind, names))
+}
+
+/** In a search for hosts, a key alone matches any value. */
+function factsOfTag(tag: string): string[] {
+  return tag.includes('=') ? [tag] : [tag, anyValuePattern(tag)]
 }
 
 const BY_NAME = 'SELECT id FROM occupants INDEXED BY occupants_by_hostname WHERE'

@@ -1,7 +1,7 @@
 // Translates the filter of a listing to checks of one row.
 
 import { type Cidr, lastAddress, parseAddress, parseCidr } from '../../../ledger/index.js'
-import { foldCase, isFailure } from '../../../lib/index.js'
+import { anyValueKeyOf, foldCase, isFailure } from '../../../lib/index.js'
 import { otherMacParts } from '../full-text.js'
 import { fieldToken, listingKey, tagStart } from '../indexing/listing-row.js'
 import type { IndexTerm, ListingFilter } from '../listing-queries.js'
@@ -20,7 +20,7 @@ export function listingChecks(filter: ListingFilter, deletedNetworks: readonly n
       listCheck('state IN', states.includes('used') ? [...states, 'lease'] : states),
     deletedNetworks.length > 0 && listCheck('network_id NOT IN', deletedNetworks),
     ...nameBounds(filter),
-    owner !== null && contains('owner', foldCase(owner)),
+    owner !== null && sql('owner = ?', foldCase(owner)),
     ...termGroupsOf(filter).map(groupCheck),
     vlanId !== null && sql("instr(text, 'vlan') > 0 AND mentions_vlan(text, ?)", vlanId),
   ]
@@ -45,8 +45,11 @@ export function groupCheck(terms: readonly IndexTerm[]): Sql {
 
 export function termCheck(term: IndexTerm): Sql {
   switch (term.type) {
-    case 'tag':
-      return anyOf(['\n', '='].map(end => contains('tags', tagStart(term.text) + end)))
+    case 'tag': {
+      const key = anyValueKeyOf(term.text)
+      const starts = key === null ? [`${term.text}\n`] : [`${key}\n`, `${key}=`]
+      return anyOf(starts.map(start => contains('tags', tagStart(start))))
+    }
     case 'text':
     case 'address':
       return contains('text', foldCase(term.text))

@@ -1,13 +1,13 @@
 // Finds the rows of `listing` that may meet a group of terms, without a pass over the table. The full-text indexes
 // `words` and `facts_of` cover the default VRF, and `elsewhere` covers the others.
-import { builtInFields, foldCase } from '../../../lib/index.js'
+import { anyValueKeyOf, builtInFields, foldCase } from '../../../lib/index.js'
 import type { Database } from '../../open.js'
 import { wordQuery } from '../full-text.js'
-import { FACT_TAG } from '../indexing/fact-codes.js'
+import { FACT_TAG, tagFactsOf } from '../indexing/fact-codes.js'
 import { KINDS } from '../indexing/listing-row.js'
 import type { IndexTerm } from '../listing-queries.js'
 import { type Sql, sql } from './conditions.js'
-import { termCheck } from './listing-checks.js'
+import { listCheck, termCheck } from './listing-checks.js'
 import { labelExtentOf } from './listing-labels.js'
 import type { ListingExtent } from './listing-scope.js'
 import { beginningSpans } from './partial-addresses.js'
@@ -54,8 +54,8 @@ function sourcesOf(db: Database, term: IndexTerm): Sql[] | null {
       return isIndexed ? textSources(`\n${value}\n`) : null
     }
     case 'tag': {
-      const query = trigramQuery(`\n${term.text}`)
-      const tagged = tagSources(db, sql('name = ?', term.text.normalize('NFC')))
+      const query = trigramQuery(`\n${anyValueKeyOf(term.text) ?? term.text}`)
+      const tagged = tagSources(db, listCheck('name IN', tagFactsOf(term.text)))
       return query === null || tagged === null ? null : [...tagged, inOtherVrfs(query)]
     }
     case 'word':

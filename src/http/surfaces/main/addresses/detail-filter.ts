@@ -9,7 +9,7 @@ const text = (description: string, maxLength: number) =>
   Type.Optional(Type.String({ minLength: 1, maxLength, description }))
 
 export const detailParameters = {
-  owner: text('A part of the owner, in any case.', 200),
+  owner: text('The whole owner, in any case.', 200),
   field: text('Only addresses that have the custom field of this name.', 200),
   value: text('The whole value that `field` must have, in any case.', 1000),
 }

@@ -138,7 +138,7 @@ function detailsMatcher(conditions: Conditions, reads: Reads): (occupant: Occupa
   return occupant => {
     if (occupant.kind === 'gateway') return false
     const { owner: its, custom_fields: values } = ownFields(occupant)
-    if (owner !== undefined && !foldCase(its ?? '').includes(foldCase(owner))) return false
+    if (owner !== undefined && foldCase(its ?? '') !== foldCase(owner)) return false
     if (field === null) return true
     if (!Object.hasOwn(values, field.name)) return false
     return field.value === null || foldCase(String(values[field.name])) === foldCase(field.value)

@@ -14,7 +14,7 @@ import { invalidValueError } from '../../../answer/api-error.js'
 import { noExtraFields } from '../../../answer/schema-parts.js'
 import {
   entriesOf,
-  entryNamed,
+  hasShortSlug,
   namesOfTag,
   repeatsDefinedName,
 } from '../../../commands/catalogue-entries.js'
@@ -62,7 +62,10 @@ export function tagsWithLabels(
   return [...(tagsAfter(base, others, { role }) ?? base)]
 }
 
-/** What follows the `=` of the tag: that of the known entry with this slug or name, or else the text. */
+/**
+ * What follows the `=` of the tag: that of the known entry with this slug or name, or else the text.
+ * @throws ApiError 400 if the text is the short slug of several labels
+ */
 export function storedValue(key: LabelKey, text: string, reads: Reads): string {
   if (key === 'status') return checkedStatus(text)
   const { value } = reads.plan.wantedLabel(key, text)
@@ -70,18 +73,19 @@ export function storedValue(key: LabelKey, text: string, reads: Reads): string {
   const wantedSlug = labelSlugOf(text)
   const mayBeMeant = (tag: string): boolean => {
     const { name, slug } = namesOfTag(tag, { reads })
-    return [name, slug, entryNamed(tag, { reads }).slug].includes(text) || slug === wantedSlug
+    return [name, slug].includes(text) || slug === wantedSlug || hasShortSlug(tag, text)
   }
-  const entries = Array.from(entriesOf(key, { reads }, [text], mayBeMeant), ({ tag, slug }) => ({
+  const entries = Array.from(entriesOf(key, { reads }, [text], mayBeMeant), ({ tag }) => ({
     ...namesOfTag(tag, { reads }),
     tag,
-    netboxSlug: slug,
   }))
-  const known =
+  const named =
     entries.find(({ slug }) => slug === text) ??
-    entries.find(({ name, slug }) => name === text || slug === wantedSlug) ??
-    entries.find(({ netboxSlug }) => netboxSlug === text)
-  return known?.tag.slice(key.length + 1) ?? text
+    entries.find(({ name, slug }) => name === text || slug === wantedSlug)
+  const slugs = new Set(entries.map(({ slug }) => slug))
+  if (named === undefined && slugs.size > 1)
+    throw invalidValueError(key, text, `it could mean ${[...slugs].join(' or ')}; use one of these`)
+  return (named ?? entries[0])?.tag.slice(key.length + 1) ?? text
 }
 
 /** @throws ApiError 400 */

@@ -44,7 +44,10 @@ export const listNetworks = defineRoute({
   scoped: true,
   reads: true,
   query: Type.Object({
-    vrf: Type.Optional(schemas.vrfName),
+    vrf: Type.Optional({
+      ...schemas.vrfName,
+      description: 'Default: `default`, or all VRFs if a tenant, site or role is given.',
+    }),
     cidr: Type.Optional(
       Type.String({
         maxLength: 64,
@@ -53,7 +56,9 @@ export const listNetworks = defineRoute({
     ),
     ...networkConditions,
     inherited: Type.Optional(
-      Type.Boolean({ description: 'true: also networks that only inherit the tenant or site.' }),
+      Type.Boolean({
+        description: 'false: leaves out the networks that only inherit the tenant or site.',
+      }),
     ),
     ...NetworkSelection.properties,
     ...pageParameters(PAGE_LIMIT_MAX),
@@ -64,10 +69,10 @@ export const listNetworks = defineRoute({
     const render = (network: Network) =>
       views.Network.toJson(network, { reads: call.view.reads, isListed: true })
     const filter = filterOf(call, query)
-    const options = { inherited: query.inherited === true }
+    const options = { inherited: query.inherited !== false }
     const isPaged = (query.limit ?? query.cursor) !== undefined
     const isBroadPage = isPaged && hasAny(query, networkConditions) && isBroad(filter)
-    if (isBroadPage || hasAny(query, NetworkSelection.properties)) {
+    if (isBroadPage || hasLabel(filter) || hasAny(query, NetworkSelection.properties)) {
       const page = isPaged ? pageRequestOf(call, query) : WHOLE_LIST
       return answerList(
         call,
@@ -123,7 +128,7 @@ async function selectNetworks(
   { afterId, limit }: PageRequest,
 ): Promise<Network[]> {
   const { reads } = call.view
-  const options = { inherited: query.inherited === true }
+  const options = { inherited: query.inherited !== false }
   const lookUp = directLookupOf(query, reads)
   const words = searchWords(query.q)
   const withWords =
@@ -140,7 +145,8 @@ async function selectNetworks(
     return broadMatches(reads, id, filter, { afterId, limit })
   }
   const leavesDefaultVrf =
-    query.all_vrfs || (query.vrf ?? query.ids ?? query.cidr ?? filter.parentId) !== null
+    (query.all_vrfs ?? hasLabel(filter)) ||
+    (query.vrf ?? query.ids ?? query.cidr ?? filter.parentId) !== null
   const vrfs = vrfsNamed(call, query.vrf).filter(
     ({ name }) => leavesDefaultVrf || name === DEFAULT_VRF_NAME,
   )
@@ -161,6 +167,11 @@ async function selectNetworks(
       found.push(network)
   })
   return inIdOrder(found)
+}
+
+/** A tenant, site or role means its networks in every VRF. */
+function hasLabel({ tenant, site, role }: NetworkFilter): boolean {
+  return (tenant ?? site ?? role) !== null
 }
 
 /** Whether it asks for no more than a family and the default status, which have no index. */

@@ -1,5 +1,6 @@
 // The addresses that /api/v1/search finds. An address's "occupant" is whatever takes it up: an allocation, hold,
 // reservation or gateway.
+
 import {
   type Address,
   type Allocation,
@@ -9,6 +10,7 @@ import {
   formatAddress,
   fqdnOf,
 } from '../../../../ledger/index.js'
+import { anyValuePattern } from '../../../../lib/index.js'
 import {
   indexTerms,
   type Occupant,
@@ -130,8 +132,10 @@ function findOccupants(
   const { searchIndex, reads } = call.view
   const vrfId = networkId === null ? null : (reads.network(networkId)?.vrfId ?? DEFAULT_VRF_ID)
   const query = { ...indexTerms(searchTerms(q)), networkId, limit: ROWS_MAX }
+  // A search for a key also finds it with a value.
+  const orTags = requestedTags(q).map(tag => (tag.includes('=') ? tag : anyValuePattern(tag)))
   // `isClaimed` leaves out gateways, which would match on their network's text and so repeat that network's result.
-  const filters = { fields: [], tags: [], orTags: requestedTags(q), status: null, isClaimed: true }
+  const filters = { fields: [], tags: [], orTags, status: null, isClaimed: true }
   const page = { descending: false, skip: 0, limit: Math.min(count, ROWS_MAX) }
   return withSignal(call, async signal => {
     const { rows, total, totalIsExact } =

@@ -1,6 +1,11 @@
 // POST /api/v1/sites/{name}/rename, and the undo of a rename.
 import { type Static, Type } from '@sinclair/typebox'
-import { type CarrierKind, labelForm, labelSlugOf, type Refusal } from '../../../../ledger/index.js'
+import {
+  type CarrierKind,
+  formWithoutSymbols,
+  labelSlugOf,
+  type Refusal,
+} from '../../../../ledger/index.js'
 import {
   dryRun,
   type PlannedRename,
@@ -117,7 +122,8 @@ export async function undoSiteRename(
 }
 
 async function planRequest(call: Call, name: string): Promise<PlannedRename> {
-  if (labelForm(name) === '') throw invalidValueError('name', name, 'it needs a letter or a digit')
+  if (formWithoutSymbols(name) === '')
+    throw invalidValueError('name', name, 'it needs a letter or a digit')
   const site = requireSite(call, call.param('name'))
   const planned = await planSiteRename(call.access, site.label, name)
   const { from, to, relabels } = planned.command

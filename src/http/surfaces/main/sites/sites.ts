@@ -2,7 +2,7 @@
 
 import { Type } from '@sinclair/typebox'
 import { labelForm } from '../../../../ledger/index.js'
-import { valueAt } from '../../../../lib/index.js'
+import { tagValue, valueAt } from '../../../../lib/index.js'
 import {
   networksOf,
   prepareTagUses,
@@ -24,6 +24,7 @@ import {
 } from '../../../commands/catalogue-entries.js'
 import { KeyCursors, keyPageParameters } from '../../../lists/key-cursors.js'
 import { defineRoute, type Route } from '../../../route.js'
+import { storedValue } from '../networks/network-labels.js'
 import { ErrorBody } from '../schemas.js'
 import { type NamedSite, Site, SiteSummary } from './site-views.js'
 
@@ -85,13 +86,8 @@ export function requireSite(call: Call, text: string): NamedSite {
   const label = reads.plan.wantedLabel('site', text)
   const tag = `site=${label.value}`
   if (isInUse(tag, reads)) return siteOf(entryNamed(tag, { reads }), reads)
-  const entries = visibleEntries(call, tag => {
-    const entry = entryNamed(tag, { reads })
-    return label.matches(valueOfEntry(entry)) || entry.slug === text
-  })
-  const entry =
-    entries.find(one => label.matches(valueOfEntry(one))) ??
-    entries.find(({ slug }) => slug === text)
+  const meant = reads.plan.wantedLabel('site', storedValue('site', text, reads))
+  const [entry] = visibleEntries(call, tag => meant.matches(tagValue([tag], 'site')))
   if (entry !== undefined) return siteOf(entry, reads)
   throw new ApiError(404, 'site-not-found', `Site ${quoted(text)} not found.`, { name: text })
 }
