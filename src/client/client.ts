@@ -177,10 +177,10 @@ export class Client {
     params: ApiRequest['params'] = {},
   ): Promise<Answer<'GET', P>> {
     const rows: unknown[] = []
-    for (let next: string | undefined = `limit=${PAGE_ROWS}`; next !== undefined; ) {
+    for (let next: ApiRequest['query'] | null = { limit: PAGE_ROWS }; next !== null; ) {
       const query: NonNullable<ApiRequest['query']> = {
         ...(filters as ApiRequest['query']),
-        ...Object.fromEntries(new URLSearchParams(next)),
+        ...next,
       }
       const { answer, link } = await this.callWithHeaders<unknown[]>({
         method: 'GET',
@@ -189,7 +189,7 @@ export class Client {
         query,
       })
       rows.push(...answer)
-      next = /\?([^>]*)>; rel="next"/.exec(link)?.[1]
+      next = nextPageQuery(link)
     }
     return rows as Answer<'GET', P>
   }
@@ -371,4 +371,10 @@ function messageOf(body: {
   const { error, detail, message } = body
   if (typeof error === 'object' && error !== null) return messageOf(error)
   return [message, detail, error].find(text => typeof text === 'string') ?? null
+}
+
+/** The query of the next page, from a `Link` header; null on the last page. */
+export function nextPageQuery(link: string): Record<string, string> | null {
+  const query = /\?([^>]*)>; rel="next"/.exec(link)?.[1]
+  return query === undefined ? null : Object.fromEntries(new URLSearchParams(query))
 }

@@ -5,6 +5,7 @@ export {
   type ApiRequest,
   Client,
   type ClientOptions,
+  nextPageQuery,
   RefusedError,
   type Stream,
   UnreachableError,

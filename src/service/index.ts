@@ -201,11 +201,15 @@ export { ADDRESS_LIST_ENTRIES_MAX, readAddressList } from './exports/address-lis
 export { scanExportEntries } from './exports/entries.js'
 export {
   type AskingList,
+  hadEntries,
+  isKnownOwner,
   labelHistoryOf,
   type NameHistory,
   tagHistoryOf,
+  wasLabelLost,
 } from './exports/former-tags.js'
 export { networksOverlapping } from './exports/narrowing.js'
+export { findOtherVrf } from './exports/other-vrfs.js'
 export type { ExportFilter, ExportSelection } from './exports/selection.js'
 export {
   type ActionChange,

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import type { Test } from 'tap'
 import { type Cidr, networkRange, parseCidr } from '../../src/ledger/index.js'
-import { type Ask, inDefault, startScoped } from '../http/access/scoped.js'
+import { type Ask, inDefault, listed, startScoped } from '../http/access/scoped.js'
 import { PASSWORD } from '../http/subnet/office.js'
 import { t } from '../support/tap.js'
 
@@ -55,6 +55,70 @@ t.test('what never existed is 404, and what has become empty is sent empty', asy
     t.same(await linesOf(admin, query), [], query)
   t.same(await linesOf(anna, 'tags=voice'), [])
   t.equal((await anna(`GET ${LIST}&tags=mail`)).status, 404, 'a hidden tag stays hidden')
+})
+
+t.test('a filter that cannot be exact is refused', async t => {
+  const { admin, make } = await start(t)
+  const queries = ['q=web', 'field=ssh', 'entries=network&owner=ops', 'state=block', 'site=berlin+']
+  for (const query of queries) t.equal((await admin(`GET ${LIST}&${query}`)).status, 400, query)
+  const { id } = await make('allocations', {
+    ip: '10.2.0.9',
+    assigned_to: 'devops',
+    tags: ['env=prod'],
+  })
+  for (const query of ['owner=ops', 'tags=env'])
+    t.equal((await admin(`GET ${LIST}&${query}`)).status, 404, query)
+  await admin(`DELETE allocations/${id}`)
+  for (const query of ['owner=DevOps', 'tags=env=*']) t.same(await linesOf(admin, query), [], query)
+})
+
+t.test('a list is not empty merely because its hosts are in another VRF', async t => {
+  const { admin, make } = await start(t)
+  await make('vrfs', { name: 'lab' })
+  await make('networks', { cidr: '10.50.0.0/24', vrf: 'lab', site: 'munich' })
+  await make('allocations', { ip: '10.50.0.5', vrf: 'lab', tags: ['web', 'mail'] })
+  const needsVrf = { status: 400, json: { field: 'vrf' } }
+  for (const query of ['site=munich', 'tags=mail', 'network=10.50.0.0/24'])
+    t.match(await admin(`GET ${LIST}&${query}`), needsVrf, query)
+  t.match(await admin('GET export?format=hosts&site=munich'), needsVrf)
+  t.same(await linesOf(admin, 'site=munich&vrf=lab'), ['10.50.0.5/32'])
+  t.same(await linesOf(admin, 'site=berlin'), ['10.1.2.2/31'])
+  const { id } = await make('allocations', { ip: '10.2.0.9', tags: ['mail'] })
+  t.same(await linesOf(admin, 'tags=mail'), ['10.2.0.9/32'])
+  await admin(`DELETE allocations/${id}`)
+  t.same(await linesOf(admin, 'tags=mail'), [], 'the firewall drops the released address')
+})
+
+t.test('tenants that differ in a symbol share neither a list nor a slug', async t => {
+  const { admin, make } = await start(t)
+  await make('networks', { cidr: '10.7.0.0/24', tenant: 'C#' })
+  t.same(await linesOf(admin, 'tenant=c&entries=network'), ['10.7.0.0/24'], 'a short slug')
+  t.match(await make('networks', { cidr: '10.6.0.0/24', tenant: 'C++' }), { tenant: 'c-plus-plus' })
+  t.same(await linesOf(admin, 'tenant=c-sharp&entries=network'), ['10.7.0.0/24'])
+  t.match(await admin(`GET ${LIST}&tenant=c`), { status: 400, json: { field: 'tenant' } })
+  const { json } = await admin('GET /api/ipam/prefixes/?tenant=c-sharp')
+  t.match(json, { count: 1, results: [{ prefix: '10.7.0.0/24' }] })
+  for (const tenant of ['C#', 'c-sharp'])
+    t.match(await make('allocations', { network_filter: { tenant } }), { ip: /^10\.7\./ }, tenant)
+})
+
+t.test('a filter chooses networks by whole tags and symbols only from version 21', async t => {
+  for (const [version, ip] of [
+    [20, /^10\.6\./],
+    [21, /^10\.7\./],
+  ] as const) {
+    const { admin, make } = await startScoped(t, 'allocate', version)
+    await make('networks', { cidr: '10.6.0.0/24', tags: ['tenant=C++', 'dmz=no'] })
+    await make('networks', { cidr: '10.7.0.0/24', tags: ['tenant=C#', 'dmz'] })
+    for (const network_filter of [{ tenant: 'C#' }, { tags: 'dmz' }])
+      t.match(await make('allocations', { network_filter }), { ip }, `version ${version}`)
+    for (const query of ['tenant=C%23', 'tags=dmz'])
+      t.same(
+        await listed(admin, `networks?${query}`, 'cidr'),
+        ['10.7.0.0/24'],
+        'a list is always exact',
+      )
+  }
 })
 
 t.test('empty=comment changes only an empty list', async t => {
@@ -110,7 +174,9 @@ t.test(
     grant(inDefault('10.5.0.0/16'))
     await make('networks', { cidr: '10.5.2.0/24' })
     for (const ip of ['10.5.2.1', '10.5.9.1']) await make('allocations', { ip })
-    t.same(await linesOf(anna, 'network=10.5.0.0/16'), ['10.5.2.1/32'], "a parent's own address")
+    await fails('network=10.5.0.0/16')
+    t.same(await linesOf(anna, 'network=10.5.2.0/24'), ['10.5.2.1/32'], 'the parent has none here')
+    await fails('network=10.0.0.0/15')
 
     grant(inDefault('10.6.1.0/24'))
     const left = await make('networks', { cidr: '10.6.0.0/24' })

@@ -4,7 +4,6 @@
 import { rangeEntry } from '../../export/index.js'
 import {
   type Allocation,
-  type Family,
   intersectRanges,
   type Network,
   networkRange,
@@ -15,12 +14,13 @@ import type { Access } from '../access.js'
 import { occupantPages } from '../addresses/addresses.js'
 import { WHOLE_REVISION } from '../history/changes/position.js'
 import { findCandidates } from '../search/candidates.js'
-import { sortInSlices } from '../sort-in-slices.js'
-import { TimeSlicer, visitInSlices } from '../time-slicer.js'
+import { TimeSlicer } from '../time-slicer.js'
+import { CoveredSpace } from './covered-space.js'
 import { ENTRY_KINDS, type ListSelection, listedKindOf } from './list-entries.js'
 import { ExportNarrowing } from './narrowing.js'
 import { type ScopeGap, ScopeGapSearch } from './scope-gaps.js'
-import { byAddress, contains, overlaps } from './selection.js'
+import { contains, overlaps } from './selection.js'
+import { joinSpans } from './spans.js'
 
 /** Before neighbours are joined. All are held in memory. */
 export const ADDRESS_LIST_ENTRIES_MAX = 250_000
@@ -60,7 +60,7 @@ export async function readAddressList(
       if (reading.isOfReplacedState()) break
     }
     const { revision } = reading
-    if (revision !== null) return { revision, spans: await joined(access, reading.spans()) }
+    if (revision !== null) return { revision, spans: await reading.spans() }
   }
   return { failure: 'plan-keeps-changing' }
 }
@@ -72,7 +72,7 @@ class ListReading {
   /** For history. What is listed comes from `#reads` alone. */
   readonly #whole: Reads
   readonly #byAllocation = new Map<number, Span>()
-  readonly #others: Span[] = []
+  readonly #covered: CoveredSpace
   readonly #start: ChangePosition
   readonly #narrowing: ExportNarrowing
   /** The allocations to read; null to read them network by network. */
@@ -86,6 +86,7 @@ class ListReading {
     this.#whole = access.service.internal.store.reads
     this.#start = { revision: access.view.appliedIndex(), n: WHOLE_REVISION }
     this.#narrowing = new ExportNarrowing(access, selection)
+    this.#covered = new CoveredSpace(access, selection.filter)
   }
 
   /** @throws the signal's reason */
@@ -103,11 +104,12 @@ class ListReading {
   }
 
   get size(): number {
-    return this.#byAllocation.size + this.#others.length
+    return this.#byAllocation.size + this.#covered.size
   }
 
-  spans(): Span[] {
-    return [...this.#others, ...this.#byAllocation.values()]
+  async spans(): Promise<Span[]> {
+    const covered = await this.#covered.spans()
+    return joinSpans(this.access, [...covered, ...this.#byAllocation.values()])
   }
 
   /** By a snapshot. */
@@ -135,15 +137,17 @@ class ListReading {
     const { kinds, cidr, vrf, filter } = this.selection
     const isWithin = cidr === null || contains(cidr, network)
     const within = networkRange(isWithin ? network : cidr)
-    const isListed = kinds.has('network') && isWithin && !network.isOutside
-    if (isListed && filter.network(network, vrf))
-      this.#others.push({ family: network.family, ...within })
-    for (const range of kinds.has('named-range')
-      ? this.#reads.plan.rangesOf(network.id, within)
-      : [])
-      if (filter.other(rangeEntry(vrf.name, undefined, range), network.id))
-        this.#others.push(this.#cut(range) ?? range)
-    if (this.#candidateIds !== null || !this.#narrowing.mayHaveAddresses(network)) return
+    if (kinds.has('network') && isWithin && !network.isOutside)
+      this.#covered.addNetwork(network, filter.network(network, vrf))
+    const listsRanges = kinds.has('named-range')
+    const needsRanges = listsRanges || this.#covered.coversPartOf(network)
+    for (const range of needsRanges ? this.#reads.plan.rangesOf(network.id, within) : []) {
+      const isListed =
+        listsRanges && filter.other(rangeEntry(vrf.name, undefined, range), network.id)
+      this.#covered.addRange(range, this.#cut(range) ?? range, isListed)
+    }
+    const mayHaveEntries = this.#candidateIds === null && this.#narrowing.mayHaveAddresses(network)
+    if (!mayHaveEntries && !this.#covered.mayExcludeAllocationsOf(network)) return
     for (const page of occupantPages(this.#reads, network.id, within, ROWS_PER_READ)) {
       for (const occupant of page)
         if (occupant.kind === 'allocation') this.#note(occupant.allocation)
@@ -153,6 +157,7 @@ class ListReading {
 
   #readAllocation(id: number): void {
     this.#byAllocation.delete(id)
+    this.#covered.removeAllocation(id)
     const allocation = this.#reads.allocation(id)
     if (allocation !== null) this.#note(allocation)
   }
@@ -173,6 +178,7 @@ class ListReading {
 
   #note(allocation: Allocation): void {
     const { kinds, vrf, filter } = this.selection
+    this.#covered.addAllocation(allocation)
     const kind = listedKindOf(allocation)
     if (kind === null || !kinds.has(kind) || allocation.vrfId !== vrf.id) return
     const span = filter.occupant({ kind: 'allocation', allocation }) ? this.#cut(allocation) : null
@@ -186,14 +192,4 @@ class ListReading {
     const part = family === cidr.family && intersectRanges({ first, last }, networkRange(cidr))
     return part ? { family, ...part } : null
   }
-}
-
-async function joined(access: Access, spans: readonly Span[]): Promise<Span[]> {
-  const result: { family: Family; first: bigint; last: bigint }[] = []
-  await visitInSlices(access, await sortInSlices(access, spans, byAddress), span => {
-    const before = result.at(-1)
-    if (before?.family !== span.family || span.first > before.last + 1n) result.push({ ...span })
-    else if (span.last > before.last) before.last = span.last
-  })
-  return result
 }

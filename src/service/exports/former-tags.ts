@@ -1,9 +1,9 @@
 // Tells a mistyped tag, site, tenant or role from one that nothing has any more. A firewall must be refused the first,
 // and be sent an empty list for the second. The old name of a renamed site is refused too, because its hosts still
 // exist. A confined caller learns only of what they see or saw.
-import { labelForm, type WantedLabel } from '../../ledger/index.js'
+import { type LabelKey, labelForm, type WantedLabel } from '../../ledger/index.js'
 import { matchesTagPattern, tagValue } from '../../lib/index.js'
-import { lostLabelKey, lostTagKey, type Reads } from '../../store/index.js'
+import { lostLabelKey, lostOwnerKey, lostTagKey, type Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { ANY_CHANGE } from '../history/changes/search-changes.js'
 import {
@@ -60,6 +60,51 @@ export async function labelHistoryOf(
   const rename = await findRename(access, label.value, label.matches, signal)
   if (rename === null) return 'known'
   return (await uses.hadLabels(rename.revision)) ? 'known' : 'renamed'
+}
+
+/** Whether an address has this owner, or had it. */
+export async function isKnownOwner(
+  access: Access,
+  owner: string,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const filter = {
+    text: '',
+    vlanId: null,
+    vrfId: null,
+    within: null,
+    states: [],
+    tags: [],
+    field: null,
+  }
+  const query = { ...filter, owner, order: 'ip', descending: false, after: null, limit: 1 } as const
+  const { rows } = await access.view.searchIndex.listing(query, signal)
+  return rows.length > 0 || wasLost(access, lostOwnerKey(owner), signal)
+}
+
+/** Whether something once had a label with this spelling, and lost it. */
+export function wasLabelLost(
+  access: Access,
+  key: LabelKey,
+  value: string,
+  signal: AbortSignal,
+): Promise<boolean> {
+  return wasLost(access, lostLabelKey(key, labelForm(value)), signal)
+}
+
+/** Whether an empty list once had an entry. Without tags or an owner, any change in its CIDR counts. */
+export async function hadEntries(
+  access: Access,
+  selection: ListSelection,
+  { tags, owner }: { readonly tags: readonly string[]; readonly owner: string | undefined },
+  signal: AbortSignal,
+): Promise<boolean> {
+  const lostKeys = [...tags.map(lostTagKey), ...(owner === undefined ? [] : [lostOwnerKey(owner)])]
+  if (lostKeys.length > 0) return new ListUses(access, selection, signal).hadEntry(lostKeys, 0)
+  const { cidr, vrf } = selection
+  if (cidr === null) return false
+  const query = { ...ANY_CHANGE, within: cidr, vrfId: vrf.id }
+  return (await access.view.searchIndex.changes(query, signal)).rows.length > 0
 }
 
 async function isKnownLabel(

@@ -3,7 +3,6 @@
 import { rangeEntry } from '../../export/index.js'
 import {
   type Allocation,
-  type Cidr,
   type Image,
   intersectRanges,
   type Network,
@@ -21,7 +20,7 @@ import type { Access } from '../access.js'
 import { ANY_CHANGE, searchChanges } from '../history/changes/search-changes.js'
 import { TimeSlicer } from '../time-slicer.js'
 import { type ListSelection, listedKindOf } from './list-entries.js'
-import { contains, overlaps } from './selection.js'
+import { contains, overlaps, spanOf } from './selection.js'
 
 type Loss = ChangeRow & { readonly before: Image }
 
@@ -192,8 +191,4 @@ export class ListUses {
       details: stored?.details ?? null,
     }
   }
-}
-
-function spanOf(cidr: Cidr): Span {
-  return { family: cidr.family, ...networkRange(cidr) }
 }

@@ -18,7 +18,8 @@ import { TimeSlicer } from '../time-slicer.js'
 import type { Visibility } from '../visibility/visibility.js'
 import { type EndedScope, endedScopes } from './ended-scopes.js'
 import { type ListSelection, listedKindOf } from './list-entries.js'
-import { contains, overlaps } from './selection.js'
+import { contains, overlaps, spanOf } from './selection.js'
+import { subtractSpans } from './spans.js'
 
 /** `cidr` is one that the caller already knows: the requested network, a scope, or a network that they once saw. */
 export type ScopeGap = {
@@ -54,15 +55,17 @@ export class ScopeGapSearch {
       if (gap !== null) return { failure: 'in-hidden-network', cidr: gap }
       await this.#slicer.pauseIfDue()
     }
-    let isInScope = scopes.length > 0
+    const granted = [...scopes]
     for await (const ended of endedScopes(this.access, vrf.id, this.signal)) {
       if (await this.#hasLostEntries(ended))
         return { failure: 'in-hidden-network', cidr: ended.cidr }
       // The list of a deleted network must become empty, or the firewall would admit the next tenant's hosts.
-      isInScope ||= cidr !== null && overlaps(cidr, ended.cidr)
+      granted.push(ended.cidr)
     }
     // A /0 stands for a family, and firewalls poll both families even if they have only one.
-    return cidr?.prefixLength && !isInScope ? { failure: 'outside-scope', cidr } : null
+    if (!cidr?.prefixLength) return null
+    const outside = await subtractSpans(this.access, [spanOf(cidr)], granted.map(spanOf))
+    return outside.length > 0 ? { failure: 'outside-scope', cidr } : null
   }
 
   /** A grant ends when its network grows beyond it. The hosts are still there, so they must not just leave the list. */
@@ -81,19 +84,15 @@ export class ScopeGapSearch {
 
   async #gapIn(scope: Cidr): Promise<Cidr | null> {
     const { vrf, kinds } = this.selection
-    const { containing, inside } = this.visibility.whole.surroundings(vrf.id, scope, 1)
-    const parent = containing.at(-1)
+    const parent = this.visibility.whole.surroundings(vrf.id, scope, 0).containing.at(-1)
     if (parent === undefined || !this.#mayLackEntries(scope)) return null
-    const hasEntries = await this.#hasEntriesIn(parent, scope)
-    if (hasEntries && inside.length === 0) return scope
-    const listsParent = kinds.has('network') && this.#mayHaveLabels(parent, [])
-    if (!hasEntries && !listsParent) return null
-    // Next to visible networks, the parent's own addresses were never on the list, unless it took over a visible one.
+    // The whole scope is searched, because a narrower filter would reveal the addresses of hidden hosts.
+    if (await this.#hasEntriesIn(parent, scope)) return scope
+    if (!kinds.has('network') || !this.#mayHaveLabels(parent, [])) return null
     for (const former of await this.#formerNetworks()) {
       await this.#slicer.pauseIfDue()
-      if (!contains(scope, former.cidr) || !this.#mayLackEntries(former.cidr)) continue
-      if (listsParent && this.#hasGrownOver(parent, former)) return former.cidr
-      if (await this.#hasEntriesIn(parent, former.cidr)) return former.cidr
+      const isMissed = contains(scope, former.cidr) && this.#mayLackEntries(former.cidr)
+      if (isMissed && this.#hasGrownOver(parent, former)) return former.cidr
     }
     return null
   }

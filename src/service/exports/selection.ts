@@ -6,6 +6,7 @@ import {
   type Network,
   networkRange,
   rangeContains,
+  type Span,
   type Vrf,
   type Zone,
 } from '../../ledger/index.js'
@@ -17,6 +18,8 @@ export type ExportFilter = {
   readonly terms: TermGroups
   /** False if no allocation of the network can match. @param tags all that its allocations have */
   readonly mayBeIn: (networkId: number, tags: readonly string[]) => boolean
+  /** Tests only the tags and labels. The network supplies the labels that `tags` lacks. */
+  readonly hasTags: (tags: readonly string[], networkId: number | null) => boolean
   readonly network: (network: Network, vrf: Vrf) => boolean
   /** Filters whatever takes up an address: allocations, holds, reservations and gateways. */
   readonly occupant: (occupant: Occupant) => boolean
@@ -47,6 +50,10 @@ export type ExportSelection = {
 }
 
 export type Start = Pick<Cidr, 'family' | 'first'>
+
+export function spanOf(cidr: Cidr): Span {
+  return { family: cidr.family, ...networkRange(cidr) }
+}
 
 export function contains(outer: Cidr, inner: Cidr): boolean {
   return outer.family === inner.family && rangeContains(networkRange(outer), networkRange(inner))

@@ -14,6 +14,8 @@ export function CopyListUrl({ view }: { readonly view: View }): ReactNode {
   const { sort: _sort, columns: _columns, ...filters } = view
   const copyUrl = async (): Promise<void> => {
     if (!LISTED_STATES.includes(view.state)) return showError(t('listOnlyStatic'))
+    const isInexact = view.q !== '' || (view.field !== '' && view.value === '')
+    if (isInexact) return showError(t('listOnlyExact'))
     const entries = view.state === 'block' ? 'block' : ''
     const url = exportUrl({ format: 'list', ...filters, entries, empty: 'comment' })
     const isCopied = await copy(url)

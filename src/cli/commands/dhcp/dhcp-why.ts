@@ -46,6 +46,8 @@ export function whyCommand(io: ProcessIo): Command {
       const sorted = output.sort === null ? rows : sortRows(rows, output.sort, [])
       output.write(`${sorted.map(textOf).join('\n') || emptyText}\n`)
     } else await showList(output, { answer, rows, rowsField: 'decisions', columns: [], emptyText })
+    if (rows.length === limit)
+      io.stderr(`These are the latest ${limit}; --limit shows any earlier ones.\n`)
     if (answer.only_own_networks && isHumanReadable(output)) io.stderr(`${ONLY_OWN}\n`)
     if (unreachable.length > 0)
       io.stderr(`Decisions may be missing: no answer from node ${unreachable.join(', ')}.\n`)

@@ -11,10 +11,11 @@ import { type Column, isHumanReadable, show, showList } from '../../output/outpu
 import { localTime, time } from '../../output/times.js'
 import { wholeNumber } from '../../parse.js'
 import { nullIfValueRefused } from '../../refusal-kinds.js'
+import { type Listed, readHistory } from './history-pages.js'
 import { changesOf } from './watch.js'
 
 const LIMIT = 20
-/** The most that the server gives. */
+/** How far back an undo's preview looks without the search index. */
 const LIMIT_MAX = 1000
 /** More than one revision can have. */
 const REVISION_CHANGES_MAX = 5000
@@ -61,8 +62,10 @@ type Options = {
   readonly vrf?: string
   readonly since?: Date
   readonly revision?: number
-  readonly limit: number
+  readonly limit?: number
 }
+
+type Period = Pick<Options, 'vrf' | 'since'> & { readonly limit: number }
 
 export function historyCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('history'))
@@ -80,40 +83,44 @@ export function historyCommand(io: ProcessIo): Command {
       time,
     )
     .option('--revision <n>', 'list all changes of this revision', wholeNumber)
-    .option('--limit <n>', `maximum number of entries, up to ${LIMIT_MAX}`, wholeNumber, LIMIT)
+    .option(
+      '--limit <n>',
+      `maximum number of entries (default: ${LIMIT}; with --since or --revision, all)`,
+      wholeNumber,
+    )
   return command.action(async (ip: string | undefined, options: Options) => {
     const { client, output } = contextOf(command, io)
-    const { revision } = options
-    const listsAll = revision !== undefined && command.getOptionValueSource('limit') === 'default'
-    const limit = listsAll ? REVISION_CHANGES_MAX : options.limit
+    const { revision, since } = options
+    const isBounded = revision !== undefined || since !== undefined
+    const { limit = isBounded ? Number.POSITIVE_INFINITY : LIMIT } = options
+    const period = { ...options, limit }
     if (ip === undefined && options.vrf !== undefined)
       throw new UsageError('--vrf needs an address')
     const list = async <T extends object>(
-      rows: readonly T[],
+      { rows, hasMore }: Listed<T>,
       columns: readonly Column<T>[],
       emptyText: string,
     ) => {
       await showList(output, { answer: rows, rows, columns, emptyText })
-      if (rows.length === limit && isHumanReadable(output))
-        io.stderr(`These are the latest ${rows.length}; --limit shows more.\n`)
+      if (hasMore) io.stderr(`These are the latest ${rows.length}; --limit shows more.\n`)
     }
     if (revision !== undefined) {
       if (ip !== undefined) throw new UsageError('--revision takes no address, MAC or host name')
-      const query = { limit, since: options.since?.toISOString() }
+      const query = { limit: REVISION_CHANGES_MAX, since: since?.toISOString() }
       const changes = await readRevision(client, revision, query)
-      return list(changes, columns, `No changes of revision ${revision} found.`)
+      const listed = { rows: changes.slice(0, limit), hasMore: changes.length > limit }
+      return list(listed, columns, `No changes of revision ${revision} found.`)
     }
     if (ip !== undefined && (LIKE_MAC.test(ip) || !LIKE_ADDRESS.test(ip))) {
       const emptyText = `No address found for ${ip}. A MAC or name must be given whole.`
-      return list(await readPeriods(client, ip, options), periodColumns, emptyText)
+      return list(await readPeriods(client, ip, period), periodColumns, emptyText)
     }
     const where = ip === undefined ? '' : ` of ${ip} in VRF ${options.vrf ?? 'default'}`
     const listsActions = ip === undefined && isHumanReadable(output)
-    const query = { limit, since: options.since?.toISOString(), group_by: 'revision' } as const
-    const actions = listsActions ? await searchAudit(client, query) : null
-    const rows = actions ?? (await readChanges(client, ip, options))
-    await list(rows, columns, `No changes${where} found.`)
-    const summary = rows.find(isSummary)
+    const actions = listsActions ? await readActions(client, period) : null
+    const listed: Listed<Row> = actions ?? (await readChanges(client, ip, period))
+    await list(listed, columns, `No changes${where} found.`)
+    const summary = listed.rows.find(isSummary)
     if (summary !== undefined)
       io.stderr(`To list the changes of a revision: ipam history --revision ${summary.revision}\n`)
   })
@@ -134,8 +141,24 @@ async function searchAudit(
   try {
     return await client.call({ method: 'GET', path: '/api/v1/audit', query })
   } catch (error) {
-    return error instanceof RefusedError && error.status >= 500 ? null : nullIfValueRefused(error)
+    return nullIfSearchFailed(error)
   }
+}
+
+/** @returns null as `searchAudit` does */
+function readActions(
+  client: Client,
+  { since, limit }: Period,
+): Promise<Listed<Api.AuditEntry> | null> {
+  const request = {
+    path: '/api/v1/audit',
+    query: { since: since?.toISOString(), group_by: 'revision' },
+  }
+  return readHistory<Api.AuditEntry>(client, request, { limit }).catch(nullIfSearchFailed)
+}
+
+function nullIfSearchFailed(error: unknown): null {
+  return error instanceof RefusedError && error.status >= 500 ? null : nullIfValueRefused(error)
 }
 
 async function readRevision(
@@ -162,29 +185,30 @@ async function findAmongLatest(
   return latest.filter(row => row.revision === revision)
 }
 
-async function readPeriods(
+function readPeriods(
   client: Client,
   q: string,
-  { vrf, since, limit }: Options,
-): Promise<readonly Api.HostPeriod[]> {
-  const query = { q, vrf, limit }
-  const periods = await client.call({ method: 'GET', path: '/api/v1/host-history', query })
-  return periods.filter(({ until }) => since === undefined || !until || new Date(until) >= since)
+  { vrf, since, limit }: Period,
+): Promise<Listed<Api.HostPeriod>> {
+  const keeps = ({ until }: Api.HostPeriod): boolean =>
+    since === undefined || !until || new Date(until) >= since
+  return readHistory(client, { path: '/api/v1/host-history', query: { q, vrf } }, { limit, keeps })
 }
 
-async function readChanges(
+function readChanges(
   client: Client,
   ip: string | undefined,
-  { vrf, since, limit }: Options,
-): Promise<readonly Row[]> {
-  if (ip === undefined) {
-    const query = { limit, since: since?.toISOString() }
-    return client.call({ method: 'GET', path: '/api/v1/audit', query })
-  }
-  const path = '/api/v1/addresses/{ip}/history'
-  const answer = await client.call({ method: 'GET', path, params: { ip }, query: { vrf, limit } })
-  const changes = 'changes' in answer ? answer.changes : answer
-  return changes.filter(change => since === undefined || new Date(change.time) >= since)
+  { vrf, since, limit }: Period,
+): Promise<Listed<Row>> {
+  if (ip === undefined)
+    return readHistory(
+      client,
+      { path: '/api/v1/audit', query: { since: since?.toISOString() } },
+      { limit },
+    )
+  const request = { path: '/api/v1/addresses/{ip}/history', params: { ip }, query: { vrf } }
+  const keeps = (row: Row): boolean => since === undefined || new Date(timeOf(row)) >= since
+  return readHistory(client, request, { limit, keeps, isOrdered: true })
 }
 
 export function undoCommand(io: ProcessIo): Command {

@@ -26,21 +26,21 @@ export function whoCommand(io: ProcessIo): Command {
       "point in time, such as '2026-12-01 15:00' (local unless you add a time zone)",
       time,
     )
-    .option('--vrf <name>', 'only in this VRF (default: all; with -o json, yaml or csv: default)')
+    .option('--vrf <name>', 'only in this VRF (default: all)')
   return command.action(async (host: string, { at, vrf }: { at?: Date; vrf?: string }) => {
     const { client, output } = contextOf(command, io)
     const found: Found[] = []
     for (const address of await addressesNamed(client, host, vrf))
       found.push(await lookUp({ client, output }, address, at))
-    const answers = found.map(({ answer }) => answer)
+    const answers = found.flatMap(({ answers }) => answers)
     const text = found.flatMap(({ parts }) => parts).join('\n\n')
     await show(output, answers.length === 1 ? answers[0] : answers, () => text)
   })
 }
 
 type Address = Awaited<ReturnType<typeof resolveAddress>>
-/** `parts` are for people: one for each VRF in which something is known. */
-type Found = { readonly answer: Api.AddressTenure; readonly parts: readonly string[] }
+/** `answers` has one for each VRF with a holder, or else one without. `parts` are for people. */
+type Found = { readonly answers: readonly Api.AddressTenure[]; readonly parts: readonly string[] }
 
 /** Two for a host with an address of each family. @throws RefusedError */
 async function addressesNamed(client: Client, text: string, vrf?: string): Promise<Address[]> {
@@ -62,7 +62,7 @@ async function lookUp(
   const when = at?.toISOString().replace('.000', '') ?? 'now'
   const answer = await readTenure(client, { ip, at: when, vrf })
   const answers = [answer]
-  if (vrf === undefined && isHumanReadable(output))
+  if (vrf === undefined)
     for (const { name } of await client.fetchAllPages('/api/v1/vrfs'))
       if (name !== answer.vrf) answers.push(await readTenure(client, { ip, at: when, vrf: name }))
   const held = answers.filter(({ holder, vrf }) => holder?.vrf === vrf)
@@ -81,7 +81,7 @@ async function lookUp(
       describe(one, isOnly && one.holder === null ? elsewhere : '', { ...network, ...related }),
     )
   }
-  return { answer, parts }
+  return { answers: held.length > 0 ? held : [answer], parts }
 }
 
 async function readTenure(

@@ -1,5 +1,5 @@
 // Writes the changes in which an address lost a host name or MAC, or something that a firewall's list may have lost a
-// tag. A new allocation loses nothing, so it costs no row.
+// tag or its owner. A new allocation loses nothing, so it costs no row.
 import {
   type Change,
   type Image,
@@ -32,6 +32,7 @@ export function liveKeysOf(image: Image | null, field: HostField): readonly stri
 /** No host name or MAC begins with a line break. @param tag a whole tag, or `key=*` for any value */
 export const lostTagKey = (tag: string): string => `\n${tag.normalize('NFC')}`
 export const lostLabelKey = (key: LabelKey, form: string): string => `\n=${key}=${form}`
+export const lostOwnerKey = (owner: string): string => `\n=owner=${foldCase(owner)}`
 
 /** What changes its place may leave a member's part of the plan, which for them is a loss too. */
 function lostTagKeysOf({ action, entity, before, after }: Change): string[] {
@@ -39,10 +40,7 @@ function lostTagKeysOf({ action, entity, before, after }: Change): string[] {
   if (entity !== 'allocation' && entity !== 'network' && entity !== 'range') return []
   const had = tagsIn(before)
   if (had.length === 0) return []
-  const hasMoved = ['vrf_id', 'network_id', 'cidr'].some(
-    field => before?.[field] !== after?.[field],
-  )
-  const kept = hasMoved ? [] : tagsIn(after)
+  const kept = hasMoved(before, after) ? [] : tagsIn(after)
   return had
     .filter(tag => !kept.includes(tag))
     .flatMap(tag => {
@@ -57,6 +55,17 @@ function lostTagKeysOf({ action, entity, before, after }: Change): string[] {
     })
 }
 
+function lostOwnerKeysOf({ entity, before, after }: Change): string[] {
+  const owner = entity === 'allocation' && before?.status === 'allocated' ? before.owner : null
+  if (typeof owner !== 'string') return []
+  const isKept = after?.status === 'allocated' && after.owner === owner && !hasMoved(before, after)
+  return isKept ? [] : [lostOwnerKey(owner)]
+}
+
+function hasMoved(before: Image | null, after: Image | null): boolean {
+  return ['vrf_id', 'network_id', 'cidr'].some(field => before?.[field] !== after?.[field])
+}
+
 export class LossTable {
   readonly #losses: RowInserter
 
@@ -68,7 +77,8 @@ export class LossTable {
     const rows: [string, number][] = []
     for (const change of changes) {
       if (change.before === null) continue
-      for (const key of lostTagKeysOf(change)) rows.push([key, packChangePosition(change)])
+      for (const key of [...lostTagKeysOf(change), ...lostOwnerKeysOf(change)])
+        rows.push([key, packChangePosition(change)])
       if (change.entity !== 'allocation') continue
       for (const field of hostFields) {
         const kept = liveKeysOf(change.after, field)

@@ -95,6 +95,7 @@ export function exportFilter(conditions: Conditions, reads: Reads): ExportFilter
     terms: termsOf(conditions, labels, reads),
     mayBeIn: (networkId, tags) =>
       hasTag(tags) && labels.every(label => mayHaveLabel(networkId, tags, label)),
+    hasTags: isTagged,
     network: (network, vrf) =>
       !addressesOnly &&
       isTagged(network.tags, network.id) &&

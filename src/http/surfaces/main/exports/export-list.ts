@@ -3,16 +3,20 @@
 import { createHash } from 'node:crypto'
 import { type Static, Type } from '@sinclair/typebox'
 import type { EntryKind } from '../../../../export/index.js'
-import { blocksOf, type Cidr, formatCidr, type Span } from '../../../../ledger/index.js'
+import { blocksOf, type Cidr, formatCidr, labelKeys, type Span } from '../../../../ledger/index.js'
 import { assert } from '../../../../lib/index.js'
 import {
   ADDRESS_LIST_ENTRIES_MAX,
   type AskingList,
+  findOtherVrf,
+  hadEntries,
+  isKnownOwner,
   labelHistoryOf,
   type NameHistory,
   readAddressList,
   tagHistoryOf,
   visitInSlices,
+  wasLabelLost,
 } from '../../../../service/index.js'
 import { ApiError, invalidValueError, quoted } from '../../../answer/api-error.js'
 import { sendText } from '../../../answer/send.js'
@@ -22,7 +26,13 @@ import { pathAndParameters, withLongListSlot } from '../../../lists/lists.js'
 import { requestedTags, splitCommaList } from '../../../lists/tag-filter.js'
 import { isNotModified } from '../../../request/request-headers.js'
 import { wantedLabelsOf } from '../sites/inherited-labels.js'
-import { ExportQuery, type Query, selectionOf } from './export-selection.js'
+import {
+  ExportQuery,
+  type Query,
+  requireLabelsInOneVrf,
+  selectionOf,
+  vrfNeeded,
+} from './export-selection.js'
 
 const KINDS: readonly EntryKind[] = ['address', 'range', 'block', 'network', 'named-range']
 /** With networks, a site's list would open all of its /16. */
@@ -61,6 +71,7 @@ export async function sendList(
   if (neverListed !== undefined)
     throw invalidValueError('state', neverListed, `a list has only ${STATES.join(', ')}`)
   refuseEmptyFilters(call, query)
+  refuseInexactFilters(query)
   const select = () => listSelectionOf(call, query, cidr)
   await withLongListSlot(call, async () => {
     const list = await withSignal(call, async signal => {
@@ -68,6 +79,8 @@ export async function sendList(
       // This comes first, because a tag also looks unknown once all of its hosts are hidden.
       if ('cidr' in read) throw beyondScope(read.cidr, read.failure === 'outside-scope')
       await requireKnownNames(call, query, cidr, hasEntries(read), signal)
+      await requireLabelsInOneVrf(call, query, select())
+      if (!hasEntries(read)) await refuseWrongVrf(call, query, select(), signal)
       return read
     })
     if ('failure' in list) throw list.failure === 'too-long' ? tooLong() : keepsChanging()
@@ -103,6 +116,55 @@ function refuseEmptyFilters(call: Call, query: Query): void {
     throw invalidValueError('tags', query.tags, 'it names no tag')
 }
 
+/** These filters would list hosts that were not meant, or could never list any. */
+function refuseInexactFilters(query: Query): void {
+  const { q, field, value, state, owner, expires_before: before, entries = DEFAULT_ENTRIES } = query
+  if (q !== undefined)
+    throw invalidValueError(
+      'q',
+      q,
+      'a search also finds parts of words; filter a list by tags, site, tenant, role, owner or field',
+    )
+  if (field !== undefined && value === undefined)
+    throw invalidValueError(
+      'field',
+      field,
+      'a list needs its value too, because the field alone also matches "no"',
+    )
+  const kinds = entries.split(',')
+  const hasAddressFilter = (state ?? owner ?? field ?? before) !== undefined
+  if (hasAddressFilter && (kinds.includes('network') || kinds.includes('named-range')))
+    throw invalidValueError(
+      'entries',
+      entries,
+      'state, owner, field and expires_before select only addresses, ranges and blocks',
+    )
+  if (state?.split(',').includes('block') && !kinds.includes('block'))
+    throw invalidValueError('state', state, 'a list has blocks only with entries=block')
+  for (const key of labelKeys)
+    if (query[key] !== query[key]?.trim())
+      throw invalidValueError(
+        key,
+        query[key],
+        'it begins or ends with a space; write a + in a URL as %2B',
+      )
+}
+
+/** A list that was never filled is probably meant for another VRF. One that has become empty must be sent. */
+async function refuseWrongVrf(
+  { access }: Call,
+  query: Query,
+  selection: AskingList['selection'],
+  signal: AbortSignal,
+): Promise<void> {
+  const { vrf, network, tags, owner, field } = query
+  if (vrf !== undefined || (network ?? tags ?? owner ?? field) === undefined) return
+  const other = await findOtherVrf(access, selection, signal)
+  const names = { tags: requestedTags(tags), owner }
+  if (other !== null && !(await hadEntries(access, selection, names, signal)))
+    throw vrfNeeded(other)
+}
+
 /** A typing error must not give an empty list. */
 async function requireKnownNames(
   call: Call,
@@ -128,8 +190,21 @@ async function requireKnownNames(
   const isOneTag = whole !== undefined && (await historyOf(whole)) !== 'unknown'
   for (const tag of isOneTag ? [whole] : tags.slice(0, parts.length))
     requireKnown(await historyOf(tag), 'tag', tag)
-  for (const label of wantedLabelsOf(query, call.view.reads))
-    requireKnown(await labelHistoryOf(access, label, list, signal), label.key, label.value)
+  for (const label of wantedLabelsOf(query, call.view.reads)) {
+    const { key, value } = label
+    const text = query[key] ?? value
+    // The list of a deleted tenant `c` must not pass to `C#`, whose short slug is the same.
+    if (!label.matches(text) && (await wasLabelLost(access, key, text, signal)))
+      throw invalidValueError(
+        key,
+        text,
+        `it could mean a former ${key} or ${quoted(value)}; use the full name`,
+      )
+    requireKnown(await labelHistoryOf(access, label, list, signal), key, value)
+  }
+  const { owner } = query
+  if (owner !== undefined && !isFilled && !(await isKnownOwner(access, owner, signal)))
+    requireKnown('unknown', 'owner', owner)
 }
 
 async function textOf({ access }: Call, spans: readonly Span[]): Promise<string> {
@@ -151,9 +226,9 @@ function requireKnown(history: NameHistory, what: string, name: string): void {
 
 function beyondScope(cidr: Cidr, isOutside: boolean): ApiError {
   const cause = isOutside
-    ? 'is outside your scope'
-    : 'belongs to a larger network that is outside your scope'
-  const message = `The list could be incomplete, because ${formatCidr(cidr)} ${cause}. Use a token or grant that covers the whole network.`
+    ? 'is not entirely inside your scope. Ask for a network that is, or use'
+    : 'belongs to a larger network that is outside your scope. Use'
+  const message = `The list could be incomplete, because ${formatCidr(cidr)} ${cause} a token or grant that covers the whole network.`
   return new ApiError(403, 'list-incomplete', message)
 }
 

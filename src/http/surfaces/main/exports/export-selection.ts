@@ -1,13 +1,27 @@
 // The query of an export, and which entries it selects.
+
 import { Type } from '@sinclair/typebox'
 import { type EntryKind, entryKinds, type Format } from '../../../../export/index.js'
-import { type Cidr, DEFAULT_VRF_NAME, type Family, parseCidr } from '../../../../ledger/index.js'
+import {
+  type Cidr,
+  DEFAULT_VRF_NAME,
+  type Family,
+  labelKeys,
+  parseCidr,
+  type Vrf,
+} from '../../../../ledger/index.js'
 import { exportFormats, isFailure } from '../../../../lib/index.js'
-import { type ExportSelection, zoneNetworksSeenBy, zonesSeenBy } from '../../../../service/index.js'
+import {
+  type ExportSelection,
+  findOtherVrf,
+  zoneNetworksSeenBy,
+  zonesSeenBy,
+} from '../../../../service/index.js'
 import { hostNameRuleOf } from '../../../access/host-name-rule.js'
-import { invalidValueError } from '../../../answer/api-error.js'
+import { type ApiError, invalidValueError, quoted } from '../../../answer/api-error.js'
 import { poolName } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
+import { withSignal } from '../../../call-signal.js'
 import { notFound } from '../../../request/ids.js'
 import { vrfName } from '../schemas.js'
 import { exportFilter, exportFilterParameters } from './export-filter.js'
@@ -42,7 +56,8 @@ export const ExportQuery = Type.Object({
   ),
   vrf: Type.Optional({
     ...vrfName,
-    description: 'Default: all VRFs, or `default` for formats without VRFs.',
+    description:
+      'Default: all VRFs. A format without VRFs covers `default`, and needs this parameter if its tenant, site or role also occurs in another VRF.',
   }),
   pool: Type.Optional({ ...poolName, description: 'Only this pool and its allocations.' }),
   ...exportFilterParameters,
@@ -92,6 +107,26 @@ export function selectionOf(
     handsOutAddresses: format.handsOutAddresses === true,
     ...(format.usesHostMacs && { hostMacRule: hostNameRuleOf(call) }),
   }
+}
+
+/**
+ * A tenant, site or role means all VRFs, so a format without VRFs must not silently cover only `default`.
+ * @throws ApiError 400
+ */
+export async function requireLabelsInOneVrf(
+  call: Call,
+  query: Query,
+  selection: ExportSelection,
+): Promise<void> {
+  const isVrfAssumed = query.vrf === undefined && selection.vrf !== null
+  if (!isVrfAssumed || labelKeys.every(key => query[key] === undefined)) return
+  const other = await withSignal(call, signal => findOtherVrf(call.access, selection, signal))
+  if (other !== null) throw vrfNeeded(other)
+}
+
+export function vrfNeeded({ name }: Vrf): ApiError {
+  const why = `this format covers one VRF, but the filter has matches in ${quoted(name)}; name that VRF, or ${DEFAULT_VRF_NAME}`
+  return invalidValueError('vrf', '', why)
 }
 
 /** A family is the CIDR of all its addresses. @throws ApiError 400 */

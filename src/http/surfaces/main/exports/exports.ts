@@ -25,7 +25,13 @@ import { streamResponse } from '../../../lists/lists.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { ExportWarnings, JsonExport } from './export-answers.js'
 import { asksForList, ListQuery, sendList } from './export-list.js'
-import { ExportQuery, type Query, requireCidr, selectionOf } from './export-selection.js'
+import {
+  ExportQuery,
+  type Query,
+  requireCidr,
+  requireLabelsInOneVrf,
+  selectionOf,
+} from './export-selection.js'
 
 const XLSX = 'xlsx'
 /** Each needs its own process and memory. */
@@ -59,7 +65,7 @@ const exportRoute = defineRoute({
     if (name === XLSX) return sendWorkbook(call, query, cidr)
     if (name === 'list') return sendList(call, query, cidr)
     const format = formats[name as FormatName]
-    const chunks = exportChunks(call, query, cidr, new Warnings())
+    const chunks = await exportChunks(call, query, cidr, new Warnings())
     const header = attachmentHeader(call, name, format.extension)
     await streamResponse(call, chunks, header, format.mediaType)
     return null
@@ -86,7 +92,7 @@ const warningsRoute = defineRoute({
     const warnings = new Warnings()
     // A workbook holds what CSV holds.
     const format = query.format === XLSX ? 'csv' : (query.format ?? 'csv')
-    const chunks = exportChunks(call, { ...query, format }, cidr, warnings)
+    const chunks = await exportChunks(call, { ...query, format }, cidr, warnings)
     async function* body(signal: AbortSignal): AsyncGenerator<string, void, void> {
       for await (const _ of chunks(signal)) signal.throwIfAborted()
       yield JSON.stringify({ total: warnings.total, warnings: warnings.kept })
@@ -97,12 +103,12 @@ const warningsRoute = defineRoute({
 })
 
 /** @throws ApiError 400, 404 */
-function exportChunks(
+async function exportChunks(
   call: Call,
   query: Query,
   cidr: Cidr | null,
   warnings: Warnings,
-): (signal: AbortSignal) => AsyncGenerator<string, void, void> {
+): Promise<(signal: AbortSignal) => AsyncGenerator<string, void, void>> {
   const { format: name = 'csv', domain = null } = query
   const format = formats[name as FormatName]
   const reverseZone =
@@ -117,6 +123,8 @@ function exportChunks(
   const selection =
     zoneFileSelection(call, query, cidr, origin) ?? selectionOf(call, query, cidr, format)
   const { servedZone } = selection
+  // A zone belongs to one VRF, so its file cannot miss another's hosts.
+  if (servedZone === null) await requireLabelsInOneVrf(call, query, selection)
   const [kinds, { revision }] = [[...selection.kinds], call.access]
   const context: ExportContext = { kinds, domain, revision, reverseZone, servedZone, warnings }
   return async function* (signal) {
