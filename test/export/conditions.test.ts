@@ -43,7 +43,7 @@ t.test('only entries that match the filters are exported', async t => {
     [{ q: 'printer' }, ['10.0.0.9']],
     [{ q: 'web', vrf: 'lab' }, ['web-lab']],
     [{ q: 'bench' }, ['lab']],
-    [{ tags: 'site,env=test' }, ['10.0.0.0/24', 'web-1', '10.0.1.0/24']],
+    [{ tags: 'site=*,env=test' }, ['10.0.0.0/24', 'web-1', '10.0.1.0/24']],
     [{ tags: 'site=fra', entries: 'network' }, ['10.0.0.0/24']],
     [{ state: 'used', network: '10.0.0.0/24', vrf: 'default' }, ['web-1', 'web-2']],
     [{ state: 'conflict,reserved' }, ['nas-1', '10.0.0.9']],
@@ -58,7 +58,7 @@ t.test('only entries that match the filters are exported', async t => {
     t.same(await exportedNames(query), expected, JSON.stringify(query))
   t.equal((await harness.call('GET', '/api/v1/export?state=free')).status, 400)
 
-  const args = ['export', '--format', 'json', '--search', 'web', '--tags', 'env']
+  const args = ['export', '--format', 'json', '--search', 'web', '--tags', 'env=*']
   const { out } = await ipam(args, { IPAM_SERVER: harness.url })
   t.same(names(JSON.parse(out).entries), ['web-1'], 'the CLI passes the filters too')
 })

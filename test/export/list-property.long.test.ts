@@ -2,6 +2,7 @@
 import { type Cidr, networkRange, parseCidr } from '../../src/ledger/index.js'
 import { type Ask, inDefault, startScoped } from '../http/access/scoped.js'
 import { cases } from '../support/depth.js'
+import { seededRandom } from '../support/seeded-random.js'
 import { t } from '../support/tap.js'
 
 type Tags = Readonly<Record<string, string>>
@@ -38,11 +39,8 @@ const FILTERS: readonly Filter[] = [
 ]
 
 function pickerOf(seed: number): Pick {
-  let state = seed
-  return choices => {
-    state = (Math.imul(state, 1664525) + 1013904223) >>> 0
-    return choices[Math.floor((state / 2 ** 32) * choices.length)] as never
-  }
+  const random = seededRandom(seed)
+  return choices => choices[Math.floor(random() * choices.length)] as never
 }
 
 function randomTags(pick: Pick): Tags {
@@ -139,7 +137,7 @@ function bytesOf(list: string): number[] {
 for (let seed = 1; seed <= cases(20); seed++)
   t.test(`a list is exact or an error, with seed ${seed}`, async t => {
     const { admin, anna, make, grant } = await startScoped(t)
-    const pick = pickerOf(seed * 7919)
+    const pick = pickerOf(seed)
     const things = VRFS.flatMap(vrf => [...randomThings(pick, vrf, 0, 256)])
     await make('vrfs', { name: 'lab' })
     await create(admin, things)

@@ -43,11 +43,11 @@ t.test('own fields stay, and `inherited` has the rest', async t => {
   t.match(again, { status: 200, json: { inherited: { site: 'rome' } } }, 'no cache keeps the old')
 })
 
-t.test('a list of networks has those that inherit only when asked', async t => {
+t.test('a list of networks has those that inherit, unless told otherwise', async t => {
   const { admin } = await start(t)
   const ids = (query: string) => listed(admin, `networks?${encodeURI(query)}`, 'id')
-  t.same(await ids('site=München'), ['net-2'])
-  t.same(await ids('site=München&inherited=true'), ['net-2', 'net-3'])
+  t.same(await ids('site=München&inherited=false'), ['net-2'])
+  t.same(await ids('site=München'), ['net-2', 'net-3'])
   t.same(await ids('tenant=acme&site=berlin&inherited=true'), ['net-4'])
   t.same(await ids('tenant=acme&role=guests&inherited=true'), ['net-3'])
   t.same(await ids('role=site&inherited=true'), ['net-2'], 'a role passes to no network')

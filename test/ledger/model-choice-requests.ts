@@ -14,7 +14,7 @@ const conditions = fc.constantFrom(
     {},
     {},
   ] as const),
-  ...[{ tags: ['role', 'red'] }, { parentCidr: '10.0.0.0/27' }],
+  ...[{ tags: ['role=*', 'site', 'red'] }, { parentCidr: '10.0.0.0/27' }],
 )
 const choices: fc.Arbitrary<NetworkChoice> = fc.oneof(
   fc

@@ -48,7 +48,8 @@ export function offeredBy(
     : all.find(({ id }) => id === filter.parentId)
   const hasLabel = (network: Network, key: LabelKey) =>
     filter[key] === null || slugOf(labelOf(network, key) ?? '') === slugOf(filter[key])
-  const isWanted = (tag: string) => filter.tags.some(one => `${tag}=`.startsWith(`${one}=`))
+  const isWanted = (tag: string) =>
+    filter.tags.some(one => one === tag || one === `${tag.split('=')[0]}=*`)
   return all
     .filter(one => one.vrfId === vrfId && one.family === (filter.family ?? one.family))
     .filter(one => filter.cidr === null || filter.cidr === formatCidr(one))

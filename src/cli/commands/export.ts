@@ -66,7 +66,7 @@ export function exportCommand(io: ProcessIo): Command {
     .option('--family <4|6>', 'only entries of this address family', addressFamily)
     .option('--vrf <name>', 'only in this VRF')
     .option('--search <words>', 'only entries with all of these words')
-    .option('--tags <a,b>', 'only entries with one of these tags')
+    .option('--tags <a,b>', 'only entries with one of these tags; key=* matches any value')
   withLabelFilter(command)
     .option('--state <states>', 'only addresses in these states: used, conflict, block or reserved')
     .option('--expires-before <time>', 'only addresses that expire before this time')

@@ -56,8 +56,10 @@ const pathsOf = (base: string, queries: string) =>
     .split(/\s+/)
     .map(query => base + query)
 
-const EXPORT_FILTERS = `tags=web tags=Größe site=berlin site=paris site=berlin&tags=web owner=ÖLG field=asset&value=a6
-  field=on&value=true q=größ q=web+a6 q=10.1.2.1/32 q=10.1.2. q=002b tags=web&vrf=lab tags=web&network=10.2.0.8/31`
+const EXPORT_FILTERS = `tags=web tags=Größe tags=web=* site=berlin&vrf=default site=paris&vrf=default owner=ÖLGA
+  site=berlin&tags=web&vrf=default field=asset&value=a6 field=on&value=true tags=web&vrf=lab tags=web&network=10.2.0.8/31`
+const SEARCHES =
+  'q=größ q=web+a6 q=10.1.2.1/32 q=10.1.2. q=002b q=former tags=x,Größe&q=web site=berlin'
 const INDEXED_PATHS = [
   ...pathsOf(
     `${ADDRESSES}?`,
@@ -77,7 +79,7 @@ const INDEXED_PATHS = [
     'hostname_contains=EB- tag=web vrf=lab site=paris site=berlin&limit=2',
   ),
   ...pathsOf('export?format=list&', EXPORT_FILTERS),
-  ...pathsOf('export?format=csv&', `${EXPORT_FILTERS} q=former tags=x,Größe&q=web`),
+  ...pathsOf('export?format=csv&', `${EXPORT_FILTERS} ${SEARCHES}`),
 ]
 
 t.test('a list is the same with the search index and while that is being built', async t => {

@@ -167,7 +167,11 @@ function randomQuery(random: (below: number) => number): AddressQuery {
       [['hostname'], ['description'], ['ip_address'], ['mac_address', 'hostname'], ['mac_address']],
       [],
     ),
-    tags: maybe<readonly string[]>(25, [['env'], ['prod', 'web'], ['env=test'], ['none']], []),
+    tags: maybe<readonly string[]>(
+      25,
+      [['env'], ['env=*'], ['prod', 'web'], ['env=test'], ['none']],
+      [],
+    ),
     order: maybe(50, ['hostname', 'mac_address', 'status', 'allocated_at'] as const, 'ip_address'),
     descending: random(2) === 1,
     skip: maybe(30, [1, 5, 50], 0),

@@ -140,7 +140,8 @@ export function expectedSearchResult(known: readonly ModelOccupant[], query: Add
 function matchesQuery(each: ModelOccupant, query: AddressQuery): boolean {
   if (query.networkId !== null && each.networkId !== query.networkId) return false
   if (query.status !== null && each.status !== query.status) return false
-  const isTagged = (tag: string) => each.tags.some(own => own === tag || own.startsWith(`${tag}=`))
+  const isTagged = (tag: string) =>
+    each.tags.some(own => own === tag || `${own.split('=')[0]}=*` === tag)
   if (query.tags.length > 0 && !query.tags.some(isTagged)) return false
   const words = (query.text ?? '')
     .toLowerCase()

@@ -51,7 +51,7 @@ export function listCommand(io: ProcessIo): Command {
       new Option('-A, --all-vrfs', 'list the networks of all VRFs').conflicts(['vrf', 'cidr']),
     )
     .option('--cidr <cidr>', 'only with this CIDR, in all VRFs unless one is named')
-    .option('-t, --tags <a,b>', 'only with any of these tags', tagFilter)
+    .option('-t, --tags <a,b>', 'only with any of these tags; key=* matches any value', tagFilter)
     .option('--vlan <number>', 'only in this VLAN', wholeNumber)
     .option('--parent <id|cidr>', 'only subnets of this network, at any depth', nonEmpty)
     .option('--family <4|6>', 'only networks of this address family', addressFamily)

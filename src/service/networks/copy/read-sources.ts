@@ -34,7 +34,14 @@ export type Copy = {
 }
 
 const all = () => true
-const UNFILTERED = { terms: [], mayBeIn: all, network: all, occupant: all, other: all }
+const UNFILTERED = {
+  terms: [],
+  mayBeIn: all,
+  hasTags: all,
+  network: all,
+  occupant: all,
+  other: all,
+}
 
 /** @param cidr null for what has no address @throws the signal's reason */
 export async function* entriesOf(

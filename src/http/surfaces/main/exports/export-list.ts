@@ -217,10 +217,14 @@ async function textOf({ access }: Call, spans: readonly Span[]): Promise<string>
 
 function requireKnown(history: NameHistory, what: string, name: string): void {
   if (history === 'known') return
+  const hint =
+    what === 'tag' && !name.includes('=')
+      ? ` To match any value, write ${quoted(`${name}=*`)}.`
+      : ''
   const message =
     history === 'renamed'
       ? `The ${what} ${quoted(name)} was renamed. Use the new name in this URL.`
-      : `Nothing has the ${what} ${quoted(name)}, or had it as far as history goes back.`
+      : `Nothing has the ${what} ${quoted(name)}, or had it as far as history goes back.${hint}`
   throw new ApiError(404, 'tag-not-found', message)
 }
 
