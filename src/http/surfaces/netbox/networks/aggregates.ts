@@ -57,7 +57,7 @@ export const aggregateKind = defineKind({
   find: findAggregate,
   defaultSortKey: network => cidrSortKey(network.vrfId, network),
   all: ({ reads }) =>
-    reads.plan.networksMatching({ ...ANY_NETWORK, tags: ['rir'] }).filter(isAggregate),
+    reads.plan.networksMatching({ ...ANY_NETWORK, tags: ['rir=*'] }).filter(isAggregate),
   common: ({ description, tags, subnet, createdMs, updatedMs, ...cidr }) => ({
     display: formatCidr(cidr),
     description,
