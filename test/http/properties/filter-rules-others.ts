@@ -100,7 +100,7 @@ export const lists: { readonly [path: string]: List } = {
       network: within(row => row.ip),
       state: { ...exact(row => row.state), invalid: ['free'] },
       hostname: anyCase(row => row.hostname),
-      owner: part(row => row.owner),
+      owner: anyCase(row => row.owner),
       field: exact(row => Object.keys(row.custom_fields ?? {})),
       value: 'It needs `field`, with which it is tested for each type.',
       'field=keep&value': flag(row => row.custom_fields?.keep),
