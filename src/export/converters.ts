@@ -38,12 +38,18 @@ import {
   type Zone,
 } from '../ledger/index.js'
 import { timestamp } from '../lib/index.js'
-import { type Entry, hostDetailNames } from './entry.js'
+import { type Entry, hostDetailNames, OBJECT_ID } from './entry.js'
 
 // The most frequent entries are object literals without spreads, for speed: an export may have a million of them.
 
-export function vrfEntry({ name, description, details }: Vrf): Entry {
-  return { entry: 'vrf', vrf: name, description: nonEmpty(description), ...detailsOf(details) }
+export function vrfEntry({ id, name, description, details }: Vrf): Entry {
+  return {
+    entry: 'vrf',
+    vrf: name,
+    description: nonEmpty(description),
+    ...detailsOf(details),
+    [OBJECT_ID]: id,
+  }
 }
 
 export function networkEntry(
@@ -70,6 +76,7 @@ export function networkEntry(
     vlan_pool: vlan?.pool.name,
     holders: nonEmpty(holdersOf(network)),
     dhcp_settings: nonEmpty(scope && fieldsOfScope(scope, ranges)),
+    [OBJECT_ID]: network.id,
   }
 }
 
@@ -92,6 +99,7 @@ export function rangeEntry(vrf: string, network: string | undefined, range: Rang
     tags: nonEmpty(range.tags),
     custom_fields: nonEmpty(range.customFields),
     outside: network === undefined || undefined,
+    [OBJECT_ID]: range.id,
   }
 }
 
@@ -101,7 +109,14 @@ export function regionEntry(vrf: string, network: Network): Entry | null {
   if (region === null) return null
   const { name, owner, status } = region
   const networkFields = { vrf, network: formatCidr(network) }
-  return { entry: 'region', ...networkFields, name, owner: nonEmpty(owner), status }
+  return {
+    entry: 'region',
+    ...networkFields,
+    name,
+    owner: nonEmpty(owner),
+    status,
+    [OBJECT_ID]: network.id,
+  }
 }
 
 /** @returns null if the network has no pool */
@@ -116,6 +131,7 @@ export function ipPoolEntry(vrf: string, network: Network): Entry | null {
     ...networkFields,
     strategy,
     description: nonEmpty(description),
+    [OBJECT_ID]: network.id,
   }
 }
 
@@ -163,6 +179,7 @@ export function claimEntry(
     dhcp_host_settings: settings === null ? undefined : fieldsOfHost(settings),
     other_macs: details?.otherMacs,
     ttl_capped: (isSingle && isTtlCapped) || undefined,
+    [OBJECT_ID]: allocation.id,
   }
 }
 
@@ -192,7 +209,13 @@ function hostDetailsOf(host: HostFacts): CustomFields {
 export function holdEntry(vrf: string, network: string | undefined, held: Allocation): Entry {
   const { address, last_address, block, outside } = claimEntry(vrf, network, held)
   const place = { vrf, network, address, last_address, block }
-  return { entry: 'hold', ...place, expires_at: timestamp(held.heldUntilMs ?? 0), outside }
+  return {
+    entry: 'hold',
+    ...place,
+    expires_at: timestamp(held.heldUntilMs ?? 0),
+    outside,
+    [OBJECT_ID]: held.id,
+  }
 }
 
 export function reservationEntry(
@@ -218,6 +241,7 @@ export function reservationEntry(
     host_description: nonEmpty(details?.description),
     tags: nonEmpty(details?.tags),
     custom_fields: nonEmpty(details?.customFields),
+    [OBJECT_ID]: reservation.id,
   }
 }
 
@@ -233,6 +257,7 @@ export function poolEntry(pool: NumberPool): Entry {
     format: nonEmpty(format),
     description: nonEmpty(description),
     ...detailsOf(details),
+    [OBJECT_ID]: pool.id,
   }
 }
 
@@ -248,6 +273,7 @@ export function numberEntry(pool: NumberPool, allocatedNumber: NumberClaim): Ent
     description: nonEmpty(description),
     ...detailsOf(details),
     holders: nonEmpty(holdersOf(allocatedNumber)),
+    [OBJECT_ID]: allocatedNumber.id,
   }
 }
 
@@ -260,13 +286,14 @@ export function zoneEntry(vrf: string | undefined, zone: Zone): Entry {
     ...(secondaries.length > 0 && { secondaries: secondaries.map(formatSecondary) }),
     tsig_key: tsigKey ?? undefined,
     ns_ttl: zone.nsTtl,
+    [OBJECT_ID]: zone.id,
   }
 }
 
 export function recordEntry(
   vrf: string | undefined,
   zone: Zone,
-  { name, type, data, ttl, strings }: DnsRecord,
+  { id, name, type, data, ttl, strings }: DnsRecord,
 ): Entry {
   // A target without any dot would be read as relative to the zone.
   const dotted = (target: string) => (target.includes('.') ? target : `${target}.`)
@@ -281,16 +308,18 @@ export function recordEntry(
     data: text || undefined,
     ttl,
     strings,
+    [OBJECT_ID]: id,
   }
 }
 
-export function tagEntry({ name, color, description, details }: Tag): Entry {
+export function tagEntry({ id, name, color, description, details }: Tag): Entry {
   return {
     entry: 'tag',
     name,
     color: nonEmpty(color),
     description: nonEmpty(description),
     ...detailsOf(details),
+    [OBJECT_ID]: id,
   }
 }
 
@@ -303,6 +332,7 @@ export function fieldEntry(field: CustomField): Entry {
     required: field.isRequired || undefined,
     options: nonEmpty(field.fieldOptions),
     ...detailsOf(field.details),
+    [OBJECT_ID]: field.id,
   }
 }
 

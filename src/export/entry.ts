@@ -26,7 +26,7 @@ export const hostDetailNames = {
   notes: 'notes',
 } as const
 
-/** The fields of each kind of entry. */
+/** The fields of each kind of entry. A new field goes last, because stamps name fields by their position. */
 export const fieldsByEntryKind = {
   vrf: ['vrf', 'description', ...details],
   network: [
@@ -122,8 +122,16 @@ export type EntryField<Kind extends EntryKind = EntryKind> =
 export const entryKinds = Object.keys(fieldsByEntryKind) as readonly EntryKind[]
 
 type Value = string | number | true | readonly string[] | { readonly [name: string]: unknown }
+/** The key of the id of an entry's object. It is a symbol, so that only the stamp carries the id into a file. */
+export const OBJECT_ID: unique symbol = Symbol('object id')
+/** The last column of our own formats; see `stamp.ts`. */
+export const STAMP_COLUMN = 'export_stamp'
 /** `entry` is the kind of record. Unset fields are undefined. */
-export type Entry = { readonly entry: EntryKind } & {
+export type Entry = {
+  readonly entry: EntryKind
+  readonly [OBJECT_ID]?: number
+  readonly [STAMP_COLUMN]?: string
+} & {
   readonly [Field in EntryField]?: Value | undefined
 }
 

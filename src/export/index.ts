@@ -26,6 +26,7 @@ export {
   fieldsByEntryKind,
   hostDetailNames,
   laterColumns,
+  STAMP_COLUMN,
 } from './entry.js'
 export type { ExportContext, Format } from './format.js'
 export { BYTE_ORDER_MARK, csvText, escapeFormula } from './formats/table.js'
@@ -34,5 +35,6 @@ export { type FormatName, formats } from './formats.js'
 export { isDnsName } from './host-names.js'
 export { Shift, type ShiftPair } from './shift.js'
 export { shiftSettings } from './shift-settings.js'
+export { isAsExported, type Stamp, Stamps } from './stamp.js'
 export { WARNINGS_KEPT_MAX, Warnings, warningCodes } from './warnings.js'
 export { CellTooLong, makeWorkbook, WORKBOOK_ROWS_MAX, WORKBOOK_TYPE } from './workbook.js'

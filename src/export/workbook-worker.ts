@@ -42,7 +42,8 @@ const rowsByKind = new Map<EntryKind, Cells[]>()
 function add(entries: readonly Entry[]): WorkbookAnswer {
   for (const entry of entries) {
     // `entry.entry` is the entry's kind.
-    const cells = cellsOf(entry, columnsOf([entry.entry])).map(escapeUnderscores)
+    const fields = cellsOf(entry, columnsOf([entry.entry])).map(escapeUnderscores)
+    const cells = [...fields, entry.export_stamp ?? null]
     const tooLong = cells.findIndex(cell => String(cell).length > CELL_CHARS_MAX)
     if (tooLong >= 0)
       return {

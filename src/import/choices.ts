@@ -35,6 +35,8 @@ export type Choices = {
   readonly oldServer: readonly string[]
   /** Let our own format clear fields, also if it has none of the columns that tell so. */
   readonly clearEmpty: boolean
+  /** The cluster whose export stamps count. It is null if the file is to be taken as it is, as in a restore. */
+  readonly clusterUuid: string | null
   /** The name of the source that the import is a run of. */
   readonly source: string | null
   /** The time against which leases and expiry dates are checked. */
@@ -53,6 +55,7 @@ export const noChoices: Choices = {
   fileName: null,
   oldServer: [],
   clearEmpty: false,
+  clusterUuid: null,
   source: null,
   nowMs: 0,
 }

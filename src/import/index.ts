@@ -35,6 +35,7 @@ export { reportsDifference } from './plan/sources/source-plan.js'
 export type { SourceEntry, SourceTerms } from './plan/sources/types.js'
 export { type Reason, reasonOf, type ShownRow, unpackRows } from './plan/stored-rows.js'
 export {
+  type ExportedObject,
   type FieldChange,
   type Holder,
   importResults,
@@ -51,7 +52,7 @@ export {
 export type { NamedFile } from './read-files.js'
 export { type PackedDhcp, readInProcess } from './read-in-process.js'
 export { FileRefused } from './refusal.js'
-export type { AddressItem } from './rows.js'
+export type { AddressItem, Item } from './rows.js'
 export { rowTypes } from './rows.js'
 export type { FileColumn } from './tables/file-columns.js'
 export { meaningNames } from './tables/header-words.js'

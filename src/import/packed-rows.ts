@@ -10,7 +10,11 @@ import { parsedRowOf, type ShortRow, shortRowOf } from './short-row.js'
 const BATCH_ROWS = 128
 
 /** Can be sent to another process. `bytes`: a JSON list of short rows, compressed. `types`: the item types in it. */
-export type RowBatch = { readonly types: readonly Item['type'][]; readonly bytes: Uint8Array }
+export type RowBatch = {
+  readonly types: readonly Item['type'][]
+  readonly hasStamps: boolean
+  readonly bytes: Uint8Array
+}
 
 export class RowPacker {
   readonly #batches: RowBatch[] = []
@@ -42,8 +46,9 @@ export class RowPacker {
     this.#packedBytes += packed.length
     if (this.#packedBytes > PACKED_BYTES_MAX || this.#characters > ROWS_CHARACTERS_MAX)
       throw tooLarge('has too much text')
+    const hasStamps = this.#rows.some(row => 'item' in row && row.item.own?.stamp !== undefined)
     // A copy, as zlib's result keeps a much larger buffer alive.
-    this.#batches.push({ types: [...types], bytes: new Uint8Array(packed) })
+    this.#batches.push({ types: [...types], hasStamps, bytes: new Uint8Array(packed) })
     this.#rows = []
   }
 
@@ -72,6 +77,11 @@ export class PackedRows {
   /** Rounded up to whole batches. */
   get roughCount(): number {
     return this.#batches.length * BATCH_ROWS
+  }
+
+  /** Whether this cluster exported any of the rows. */
+  get hasStamps(): boolean {
+    return this.#batches.some(batch => batch.hasStamps)
   }
 
   all(): Generator<readonly [at: number, row: ParsedRow]> {

@@ -1,4 +1,5 @@
 // Takes the rows and notes of one file from its reader.
+import { Stamps } from '../export/index.js'
 import { IMPORTED_TAG } from '../lib/index.js'
 import { excerptOf, fitToStoredFields } from './cells/field-limits.js'
 import type { Choices } from './choices.js'
@@ -63,6 +64,8 @@ export class RowEmitter {
   readonly unreadKeys = new NameList('row-fields-left-out')
   readonly unknownStatuses = new NameList('row-statuses-unknown')
   readonly unreadTitles = new NameList('row-titles-left-out')
+  /** Reads the stamps of this cluster's exports. It is null if they do not count. */
+  readonly stamps: Stamps | null
   #collected: ParsedRow[] | null = null
   sheet: string | null = null
   /** Set for our own formats, whose texts are not tidied. */
@@ -75,7 +78,9 @@ export class RowEmitter {
     readonly choices: Choices,
     public take: (row: ParsedRow) => void,
     private readonly total: RowCount = new RowCount(),
-  ) {}
+  ) {
+    this.stamps = choices.clusterUuid === null ? null : new Stamps(choices.clusterUuid)
+  }
 
   network(
     row: number,

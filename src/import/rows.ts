@@ -1,5 +1,5 @@
 // The common row model that every format is parsed into.
-import type { Entry, EntryKind } from '../export/index.js'
+import type { Entry, EntryField, EntryKind, Stamp } from '../export/index.js'
 import type {
   CustomField,
   NameSource,
@@ -9,6 +9,7 @@ import type {
   ReservationDetails,
 } from '../ledger/index.js'
 import type { HiddenPool } from '../lib/index.js'
+import type { EditedCell } from './cells/reformatted.js'
 import type { Clause, Sentence } from './clauses/clause.js'
 
 export const rowTypes = [
@@ -37,6 +38,14 @@ export type OwnRow = {
   readonly spared: number
   /** The fields that the item lacks or has in another form, as the row has them. */
   readonly written: Omit<Entry, 'entry'>
+  /** Only if this cluster exported the row. `edits` has the cells that differ from the export. */
+  readonly stamp?: Stamp & {
+    readonly edits: readonly (EditedCell & { readonly field: EntryField })[]
+  }
+  /** The planner adds this revision, which the row's object must still have when the edit is applied. */
+  readonly revision?: number
+  /** The planner adds this reason if the row must be refused rather than change an existing object. */
+  readonly conflict?: Sentence
 }
 /** What matters only if the row's thing exists. */
 export type Compared = {
@@ -319,9 +328,9 @@ export type Item =
 export type Place = { readonly row: number; readonly sheet: string | null }
 /** A row that asks for an item to be imported, with the parser's notes on it. */
 export type LocatedItem = Place & { readonly item: Item; readonly notes: readonly Clause[] }
-/** A row that is not imported: `left-out` if that is harmless, `refused` if it is an error. */
+/** A row that is not imported: `left-out` if that is harmless, `refused` if it is an error, `same` if nothing differs. */
 export type SkippedRow = Place & {
-  readonly result: 'left-out' | 'refused'
+  readonly result: 'left-out' | 'refused' | 'same'
   readonly type: RowType
   readonly value: string
   readonly reason: Sentence

@@ -8,6 +8,7 @@ import type { Allocation, Network, Vrf } from './core/entities.js'
 import type { Refusal } from './core/outcomes.js'
 import type { LedgerImage, LedgerRows } from './core/ports.js'
 import { partId } from './features/imports/entities.js'
+import { guardedNetworkOf } from './features/imports/give-back.js'
 import { advanceImport, isDoneAlready } from './features/imports/import-advance.js'
 import { runImportStep } from './features/imports/import-steps.js'
 import { parseSteps } from './features/imports/part-text.js'
@@ -159,9 +160,9 @@ export class ImportRehearsal {
 
   /** The real run asks the history whether it changed a network itself. Here, nobody else can have changed it. */
   #withOwnRevision(step: ImportCommand): ImportCommand {
-    if (step.type !== 'source.remove' || step.kind !== 'network') return step
-    const revision = this.state.space.node(step.id)?.network.revision ?? 0
-    return revision > this.#lastRevision ? { ...step, ifRevision: revision } : step
+    const revision = guardedNetworkOf(this.state.space, step)?.network.revision ?? 0
+    const isOwnChange = 'ifRevision' in step && revision > this.#lastRevision
+    return isOwnChange ? { ...step, ifRevision: revision } : step
   }
 
   /** Creates a new source, as applying its first import does. */

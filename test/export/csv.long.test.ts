@@ -40,7 +40,9 @@ t.test('so are entries, without the fields that have no column', async t => {
   for (const kinds of [entryKinds, ['address'] as const]) {
     const zones = { domain: null, reverseZone: null, servedZone: null }
     const writer = formats.csv.open({ kinds, revision: 1, warnings: new Warnings(), ...zones })
-    const rows = entries.map(entry => cellsOf(entry, columnsOf(kinds)).map(escapeFormula))
+    const rows = entries.map(entry =>
+      [...cellsOf(entry, columnsOf(kinds)), null].map(escapeFormula),
+    )
     t.equal(writer.write(entries), byLibrary(rows))
   }
 })

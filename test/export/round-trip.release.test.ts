@@ -1,10 +1,12 @@
 // Tests that exports round-trip: importing one into an empty cluster gives the same state, and importing it again
 // changes nothing.
+
 import fc from 'fast-check'
 import type { Test } from 'tap'
 import { jobSubmitContext } from '../../src/effects/job-commands.js'
 import { entryKinds } from '../../src/export/index.js'
 import type { Command } from '../../src/ledger/index.js'
+import { entriesOfExport } from '../support/export-entries.js'
 import { startImportServer } from '../support/import-server.js'
 import { t } from '../support/tap.js'
 import { netboxForms, netboxImportErrors } from './netbox-form.js'
@@ -111,7 +113,7 @@ async function exportAs({ harness }: Server, format: string): Promise<Uint8Array
 }
 
 async function entriesIn(server: Server): Promise<readonly Entry[]> {
-  return JSON.parse(Buffer.from(await exportAs(server, 'json')).toString()).entries
+  return entriesOfExport(Buffer.from(await exportAs(server, 'json')))
 }
 
 /** Uploads and applies a file. `server.ask` sends a request below /api/v1/imports. @returns the import's preview */

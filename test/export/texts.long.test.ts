@@ -1,6 +1,8 @@
 // Tests that our own formats give back every text unchanged, in every field that holds one.
+
 import fc from 'fast-check'
 import type { Test } from 'tap'
+import { entriesOfExport } from '../support/export-entries.js'
 import { startImportServer } from '../support/import-server.js'
 import { t } from '../support/tap.js'
 
@@ -83,7 +85,7 @@ async function serverWith(t: Test, file: Buffer) {
   await server.ask('POST', `/${id}/apply`)
   await server.finished(id)
   t.same((await server.ask('GET', `/${id}/rows?result=refused`)).json, [], 'nothing is refused')
-  const stored: Record<string, unknown>[] = JSON.parse(`${await exportAs(server, 'json')}`).entries
+  const stored: Record<string, unknown>[] = entriesOfExport(await exportAs(server, 'json'))
   return { server, stored }
 }
 

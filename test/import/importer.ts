@@ -32,7 +32,10 @@ export class Importer {
   }
 
   import(file: string | Buffer, options: Partial<PlanOptions> = {}, choices?: Choices): Preview {
-    const preview = this.preview(file, options, choices)
+    return this.apply(this.preview(file, options, choices))
+  }
+
+  apply(preview: Preview): Preview {
     const { parts } = preview
     const [uid, partCount, stepCount] = [this.#uid(++this.#count), parts.count, parts.stepCount]
     this.#run({
@@ -55,7 +58,12 @@ export class Importer {
     this.#run({ type: 'import.undo', uid: this.#uid(this.#count - back) })
   }
 
+  /** The entries of an export, without the stamps that tie them to this cluster. */
   async entries(query = ''): Promise<Entry[]> {
+    return (await this.stampedEntries(query)).map(({ export_stamp: _, ...entry }) => entry)
+  }
+
+  async stampedEntries(query = ''): Promise<Entry[]> {
     return (await this.harness.call('GET', `/api/v1/export?format=json${query}`)).json.entries
   }
 

@@ -1,8 +1,10 @@
 // Exports and imports of named ranges, addresses outside networks, `all_usable`, VLANs and reservations' details.
+
 import type { Test } from 'tap'
 import { jobSubmitContext } from '../../src/effects/job-commands.js'
 import type { Command } from '../../src/ledger/index.js'
 import { netboxForms, netboxImportErrors } from '../export/netbox-form.js'
+import { entriesOfExport } from '../support/export-entries.js'
 import { startImportServer } from '../support/import-server.js'
 import { t } from '../support/tap.js'
 
@@ -79,7 +81,7 @@ async function exported({ harness }: Server, query: string): Promise<string> {
 }
 
 async function entriesIn(server: Server, query = ''): Promise<readonly Entry[]> {
-  return JSON.parse(await exported(server, `format=json&${query}`)).entries
+  return entriesOfExport(await exported(server, `format=json&${query}`))
 }
 
 /** Applies the file, and checks that every row went as the preview said. */

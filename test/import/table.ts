@@ -18,6 +18,7 @@ const emptyState: PlanningState = {
   hostsAround: () => [],
   needsGrants: false,
   mayManage: () => true,
+  exportedObject: () => null,
   isUnderScope: () => false,
   isTtlCapped: () => false,
   wouldCapTtl: () => false,

@@ -1,8 +1,10 @@
 // Tests the way from a DHCP server's files to a scope, and from a scope through our exports.
+
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import type { Test } from 'tap'
 import { needs } from '../dns/dig.js'
+import { entriesOfExport } from '../support/export-entries.js'
 import { startImportServer } from '../support/import-server.js'
 import { t } from '../support/tap.js'
 
@@ -26,7 +28,7 @@ async function open(t: Test) {
     return fetch(`${harness.url}/api/v1${path}`, { method, ...json })
   }
   const exported = async (format: string) => (await api(`/export?format=${format}`)).text()
-  const entries = async (): Promise<Entry[]> => JSON.parse(await exported('json')).entries
+  const entries = async (): Promise<Entry[]> => entriesOfExport(await exported('json'))
   /** @returns the results that its rows had */
   const imported = async (file: string) => {
     const { id } = (await ask('POST', '?leases=true', file)).json

@@ -1,4 +1,5 @@
 // An HTTP API server with the leader's import job running, and helpers for calling the import endpoints.
+import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Test } from 'tap'
 import { ImportJob } from '../../src/effects/index.js'
@@ -6,9 +7,10 @@ import { systemClock } from '../../src/raft/index.js'
 import { Harness, type Reply } from '../http/harness.js'
 import { StoreGateway } from './store-gateway.js'
 
-/** @param gateway existing state to start from; default: empty */
+/** @param gateway existing state to start from; default: an empty cluster, to which other servers' exports are foreign */
 export async function startImportServer(t: Test, gateway?: StoreGateway) {
-  const storeGateway = gateway ?? (await StoreGateway.openFor(t))
+  const storeGateway =
+    gateway ?? (await StoreGateway.openFor(t, undefined, undefined, randomUUID()))
   const harness = await new Harness(storeGateway).start()
   const job = new ImportJob(
     { pollMs: 10 },

@@ -65,6 +65,7 @@ export class StoreGateway implements GatewayView {
     version: number,
     /** The timestamp that the next command gets. */
     public timeMs: number,
+    private readonly clusterUuid: string,
   ) {
     // Sequence numbers must not repeat when an existing state is reopened.
     this.#sequence = store.appliedIndex()
@@ -79,7 +80,7 @@ export class StoreGateway implements GatewayView {
       version,
     }
     if (this.#sequence > 0) return
-    this.apply({ type: 'genesis', clusterId: 100, clusterUuid: 'c-1', members }, context)
+    this.apply({ type: 'genesis', clusterId: 100, clusterUuid, members }, context)
   }
 
   /**
@@ -91,6 +92,7 @@ export class StoreGateway implements GatewayView {
     directory = ':memory:',
     version = COMMAND_VERSION,
     timeMs = START_MS,
+    clusterUuid = 'c-1',
   ): Promise<StoreGateway> {
     copyEmptyStateTo(directory)
     const options = { directory, cachePagesBytes: 4 << 20 }
@@ -99,12 +101,18 @@ export class StoreGateway implements GatewayView {
       await Store.open({ ...options, initialMembership: membership }, { log }),
       version,
       timeMs,
+      clusterUuid,
     )
   }
 
   /** Opens a store in memory that closes with the test. The index timer of an open store keeps the process alive. */
-  static async openFor(t: Test, version?: number, timeMs?: number): Promise<StoreGateway> {
-    const gateway = await StoreGateway.open(':memory:', version, timeMs)
+  static async openFor(
+    t: Test,
+    version?: number,
+    timeMs?: number,
+    clusterUuid?: string,
+  ): Promise<StoreGateway> {
+    const gateway = await StoreGateway.open(':memory:', version, timeMs, clusterUuid)
     t.teardown(() => gateway.store.close())
     return gateway
   }
@@ -164,7 +172,10 @@ export class StoreGateway implements GatewayView {
   /** Raises the command version, as a node does before it serves the data of an earlier release. */
   raiseVersion(version = COMMAND_VERSION): void {
     const context = { origin: SYSTEM_ORIGIN, idempotency: null, timeoutMs: 0, version }
-    this.apply({ type: 'genesis', clusterId: 100, clusterUuid: 'c-1', members: [] }, context)
+    this.apply(
+      { type: 'genesis', clusterId: 100, clusterUuid: this.clusterUuid, members: [] },
+      context,
+    )
   }
 
   /** Drops all history so far, as the retention job eventually would. Only the entry about the pruning is left. */

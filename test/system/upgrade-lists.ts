@@ -120,8 +120,8 @@ async function watchUntil(url: string, lastText: string): Promise<unknown[]> {
   throw new Error(`the history of ${url} ends before ${lastText}`)
 }
 
-/** What says when an answer was made, or shows the latest changes. */
-const MOMENTARY = /generated_at$|recent_activities$|(format=json|holders) revision$/
+/** What says when or by which cluster an answer was made, or shows the latest changes. */
+const MOMENTARY = /generated_at$|export_stamp$|recent_activities$|(format=json|holders) revision$/
 /** 1.0.0 gave the subnet 0 to a reservation that is in none, and rounded a small use down to none. */
 const CORRECTED = /subnet_id: 0 became null$|utilization_percentage: 0 became 0\.1$/
 

@@ -1,8 +1,10 @@
 // Closing a site that has a lease and another site's DNS server, in a real browser. The server runs in this process, so
 // that the lease can be made by the ledger's command, without any DHCP traffic.
+
 import { lease } from '../http/dhcp/dhcp-leases.js'
 import { Harness } from '../http/harness.js'
 import { rotateKey } from '../http/subnet/office.js'
+import { entriesOfExport } from '../support/export-entries.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
@@ -48,7 +50,7 @@ t.test(
       await form.getByRole('listitem').getByText('10.1.0.100 · laptop').waitFor()
     }
     const exported = async (): Promise<string> => {
-      const { entries } = (await world.get('api/v1/export?format=json')) as { entries: unknown }
+      const entries = entriesOfExport(JSON.stringify(await world.get('api/v1/export?format=json')))
       return JSON.stringify(entries, null, 1)
     }
 

@@ -1,4 +1,5 @@
 // The list of sites and a site's page, in a real browser against a real node.
+import { entriesOfExport } from '../support/export-entries.js'
 import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
 import { undoResponse } from './undo-response.js'
@@ -37,7 +38,7 @@ t.test('the life of a site', { skip: noBrowser, timeout: 500_000 }, async t => {
   const link = (name: string) => page.getByRole('link', { name, exact: true }).first()
   const heading = (name: string) => page.getByRole('heading', { name, exact: true })
   const exported = async (): Promise<string> => {
-    const { entries } = (await world.get('api/v1/export?format=json')) as { entries: unknown }
+    const entries = entriesOfExport(JSON.stringify(await world.get('api/v1/export?format=json')))
     return JSON.stringify(entries, null, 1)
   }
   const undoInHistory = async (sentence: RegExp): Promise<void> => {

@@ -1374,6 +1374,7 @@ export type Paths = {
           | 'euc-kr'
           | undefined
         readonly existing?: 'fill' | 'overwrite' | 'keep' | undefined
+        readonly restore?: boolean | undefined
         readonly day_order?: 'day-first' | 'month-first' | undefined
         readonly outside?: boolean | undefined
         readonly zones?: boolean | undefined
@@ -2886,6 +2887,7 @@ export type Paths = {
           | 'euc-kr'
           | undefined
         readonly existing?: 'fill' | 'overwrite' | 'keep' | undefined
+        readonly restore?: boolean | undefined
         readonly day_order?: 'day-first' | 'month-first' | undefined
         readonly outside?: boolean | undefined
         readonly zones?: boolean | undefined

@@ -1,5 +1,12 @@
 // CSV and workbook cells: one column per field, one row per entry.
-import { columnsOf, type Entry, type EntryField, type EntryKind, entryKinds } from '../entry.js'
+import {
+  columnsOf,
+  type Entry,
+  type EntryField,
+  type EntryKind,
+  entryKinds,
+  STAMP_COLUMN,
+} from '../entry.js'
 import type { Format } from '../format.js'
 
 /** Without a BOM, Excel reads UTF-8 as the system's legacy encoding. */
@@ -13,7 +20,7 @@ const NOT_PLAIN = /^['=+\-@\t]|[",\r\n]/
 export type Cells = readonly (string | number | null)[]
 
 export function headerOf(kinds: readonly EntryKind[]): readonly string[] {
-  return ['entry', ...columnsOf(kinds)]
+  return ['entry', ...columnsOf(kinds), STAMP_COLUMN]
 }
 
 export function cellsOf(entry: Entry, columns: readonly EntryField[]): Cells {

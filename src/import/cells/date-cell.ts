@@ -56,6 +56,13 @@ export function readDateCell(cell: Cell | undefined, order: DayOrder | null): Pa
   return momentOf(day, timeOf(match)) ?? fault
 }
 
+/** The times that a text may stand for, in either order of day and month. A day alone stands for its beginning. */
+export function possibleMoments(text: string): number[] {
+  const withTime = /^[\d./-]+$/.test(text) ? `${text} 00:00` : text
+  const dates = dayOrders.map(order => readDateCell(withTime, order))
+  return dates.flatMap(date => ('ms' in date ? (date.ms ?? []) : []))
+}
+
 /** Infers the day/month order from a column's cells; null if all are ambiguous. */
 export function inferDayOrder(cells: Iterable<Cell | undefined>): DayOrder | null {
   for (const cell of cells) {

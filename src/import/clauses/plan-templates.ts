@@ -73,6 +73,14 @@ export const planTemplates = {
   'row-derived': 'that follows from where it lies',
   'row-no-such-field': 'this kind of pool has no such field',
   'row-needed': 'it cannot be empty',
+  'row-export-not-edited': 'the row was not edited',
+  'row-export-changed': 'it has changed since the export ({fields})',
+  'row-export-gone': 'it has been released, deleted or replaced since the export',
+  'row-export-other-entry':
+    'it already exists with other values, and this row was not exported from it',
+  'row-export-again': 'export it again and repeat the edit, or restore from the file (--restore)',
+  'row-export-reformatted':
+    '{field} stays {stored}, because {imported} is how a spreadsheet rewrites that value',
   'row-not-cleared': 'that stays unless you choose to clear (--clear-empty)',
   'row-bad-hostname': 'that is no valid host name',
   'row-other-thing': 'the row may mean another one, so nothing is filled in',

@@ -1,13 +1,21 @@
 // Reads the output of `ipam export` (CSV, XLSX or JSON). Every field round-trips.
 // `lines` are the rows of the input, and `rows` collects what is parsed from them.
 
-import { type EntryKind, entryKinds, fieldsByEntryKind, laterColumns } from '../../export/index.js'
+import {
+  type EntryKind,
+  entryKinds,
+  fieldsByEntryKind,
+  isAsExported,
+  laterColumns,
+  STAMP_COLUMN,
+} from '../../export/index.js'
 import { parseAsdot } from '../../lib/index.js'
 import { mayLackZero } from '../cells/asn-cell.js'
+import { possibleMoments } from '../cells/date-cell.js'
 import { excerptOf } from '../cells/field-limits.js'
 import { clause, uncoded } from '../clauses/clause.js'
 import type { RowEmitter } from '../row-emitter.js'
-import { type RowType, rowTypes } from '../rows.js'
+import { type OwnRow, type RowType, rowTypes } from '../rows.js'
 import { fieldBits } from '../tables/export-row-fields.js'
 import type { Cell, Sheet } from '../tables/sheet.js'
 import type { SheetRows } from '../tables/sheet-rows.js'
@@ -22,9 +30,12 @@ const TITLE_ROWS_MAX = 20
 const AS_WRITTEN = /^\s*\{\s*"revision"\s*:\s*\d+\s*,\s*"entries"\s*:/
 const JSON_ENTRY = new RegExp(`"entry"\\s*:\\s*"(?:${entryKinds.join('|')})"`)
 const knownFields: ReadonlyMap<unknown, ReadonlySet<string>> = new Map(
-  entryKinds.map(kind => [kind, new Set(['entry', ...fieldsByEntryKind[kind]])]),
+  entryKinds.map(kind => [kind, new Set(['entry', STAMP_COLUMN, ...fieldsByEntryKind[kind]])]),
 )
-const allColumns: ReadonlySet<string> = new Set(Object.values(fieldsByEntryKind).flat())
+const allColumns: ReadonlySet<string> = new Set([
+  ...Object.values(fieldsByEntryKind).flat(),
+  STAMP_COLUMN,
+])
 /** A cell of these adds to what is there, unless its file clears. */
 const MERGED_FIELDS: readonly string[] = ['tags', 'custom_fields']
 const BLANK = /^\s*(?:\[\s*\]\s*)?$/
@@ -182,6 +193,7 @@ function readEntry(row: number, line: Line, rows: RowEmitter): void {
       given: fieldBits(kind, has),
       spared: fieldBits(kind, field => isSpared(line, field)),
       written: writtenOf(item, ofKind),
+      ...stampOf(kind, line, rows),
     }
     const expiryMs = 'expiresMs' in item ? (item.expiresMs ?? null) : null
     if (expiryMs !== null && expiryMs <= rows.choices.nowMs)
@@ -201,6 +213,23 @@ function readEntry(row: number, line: Line, rows: RowEmitter): void {
       ...error.reason,
     )
   }
+}
+
+/** Reads the row's stamp, if it is from this cluster, and finds the cells that no longer match it. */
+function stampOf(
+  kind: EntryKind,
+  { get, has }: Line,
+  { stamps }: RowEmitter,
+): Pick<OwnRow, 'stamp'> {
+  const stamp = stamps?.read(kind, get(STAMP_COLUMN) ?? '')
+  if (!stamp) return {}
+  const edits = fieldsByEntryKind[kind]
+    .filter(field => has(field) && !isAsExported(stamp, kind, field, get(field)))
+    .map(field => {
+      const text = get(field) ?? ''
+      return { field, text, moments: possibleMoments(text) }
+    })
+  return { stamp: { ...stamp, edits } }
 }
 
 /** Exports have plain AS numbers, but whoever edits one may type `1.10`. */

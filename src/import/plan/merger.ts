@@ -7,7 +7,7 @@ import type { FieldRule, FieldTable } from './entry-fields.js'
 import type { SourcePlan } from './sources/source-plan.js'
 import type { SourceEntry } from './sources/types.js'
 import type { MergeMode, PlanningState, Step } from './types.js'
-import { changeVerdict, leftOut, unchangedVerdict, type Verdict } from './verdict.js'
+import { changeVerdict, leftOut, refused, unchangedVerdict, type Verdict } from './verdict.js'
 
 type Values = Omit<Entry, 'entry'>
 /** Why fields cannot change in this row, although they usually can. */
@@ -53,6 +53,8 @@ export class Merger {
       return null
     }
     const compared = (mode: MergeMode) => compare(table, stored, item, mode, obstacleOf)
+    const conflict = item.own?.conflict
+    if (conflict && compared('overwrite').changes.length > 0) return refused(...conflict)
     const { set, changes, kept, isOther } = compared(stepOf ? this.mode : 'keep')
     if (!stepOf || changes.length === 0) return unapplied([...kept, ...lost])
     const step = stepOf(set as Set)

@@ -7,6 +7,7 @@ import { OTHER_ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
 import type { Item, ItemRow } from '../rows.js'
 import { type KeptAddress, Mentions } from './addresses/mentions.js'
+import { keepEditedRows } from './edited-export.js'
 import { separateReservedClouds } from './networks/cloud-vrfs.js'
 import type { PlacedItem } from './networks/implied-networks.js'
 import { RefusedNetworks } from './networks/refused-networks.js'
@@ -51,7 +52,8 @@ export function* makePlan(
   const { vrf, source } = options
   const vpcs =
     source && (yield* placeVpcs(fileRows, state, { vrf, sourceId: source.id }, refusedNetworks))
-  const rows = vpcs?.rows ?? (yield* separateReservedClouds(fileRows, state, vrf))
+  const wanted = yield* keepEditedRows(fileRows, state, vrf)
+  const rows = vpcs?.rows ?? (yield* separateReservedClouds(wanted, state, vrf))
   const planner = new Planner(rows, state, options, refusedNetworks, siteNames)
   const mentions = new Mentions(planner.addresses, keeping.mentioned)
   const unreadValues = new UnreadValues()

@@ -1,6 +1,6 @@
 // Types of an import plan, and the view of the state it is computed against.
 
-import type { NatInside } from '../../export/index.js'
+import type { Entry, EntryKind, NatInside } from '../../export/index.js'
 import type {
   Address,
   AddressRange,
@@ -25,7 +25,7 @@ import type {
   Zone,
 } from '../../ledger/index.js'
 import type { Clause, Sentence } from '../clauses/clause.js'
-import type { Place, RowType } from '../rows.js'
+import type { Item, Place, RowType } from '../rows.js'
 import type { SourceTerms } from './sources/types.js'
 
 /** What an import does with a row. `left-out`: skipped, which is not an error. `refused`: invalid or conflicting. */
@@ -105,6 +105,9 @@ export type NumberPoolView = {
   text(value: number): string
 }
 
+/** An object as an export would write it now. */
+export type ExportedObject = { readonly entry: Entry; readonly revision: number }
+
 /** The current state, queried repeatedly during planning. */
 export interface PlanningState {
   /** Whether the caller may change only what a grant allows. */
@@ -143,6 +146,8 @@ export interface PlanningState {
   isUnheld(vrf: string, address: Address): boolean
   /** What a new range from `from` to `last` would do to the reservations of earlier imports. */
   keptInRange(vrf: string, from: Address, last: bigint): KeptInRange
+  /** The object that a row's stamp names; null if it has ended, or the caller does not see it. */
+  exportedObject(kind: EntryKind, id: number, item: Item): ExportedObject | null
   natInsideOf(allocation: Allocation): NatInside | null
   /** The network with exactly that CIDR. */
   network(vrf: string, cidr: string): Network | null

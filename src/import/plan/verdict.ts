@@ -77,12 +77,24 @@ export function plannedRow(
   const movesNoName = verdict.result === 'same' || (item.own && verdict.result !== 'add')
   const shown = movesNoName ? notes.filter(note => !isClause(note, 'row-not-hostname')) : notes
   const reason = shown.length === 0 ? verdict.reason : [...verdict.reason, ...shown]
-  const { result, step, changes = [] } = verdict
+  const { result, changes = [] } = verdict
+  const revision = item.own?.revision
+  const step =
+    verdict.step && revision !== undefined ? guarded(verdict.step, revision) : verdict.step
   const [type, value] = [
     'isHold' in item ? 'hold' : rowTypeOf[item.type],
     textOfItem(item),
   ] as const
   return { row, sheet, type, value, result, reason, changes, cells, step }
+}
+
+/** Makes the ledger refuse an edit if its object changes between the preview and the step. */
+function guarded(step: Step, ifRevision: number): Step {
+  const { phase, command } = step
+  if (!('set' in command && 'ifRevision' in command)) return step
+  // A new network gives a new revision to what it adopts, so the edit runs first, unless it needs a new address.
+  const runsEarly = phase === 'address' && !('natInside' in command)
+  return { ...step, phase: runsEarly ? 'source' : phase, command: { ...command, ifRevision } }
 }
 
 /** The type shown to the user for each type of parsed item. `pool` is a number pool. */

@@ -285,7 +285,7 @@ export const DISTINCT_LABELS_VERSION = 21
 /** From this version, a network filter for the tag `dmz` does not select `dmz=no`, and `dmz=*` selects any value. */
 export const WHOLE_TAG_VERSION = 21
 
-/** From this version, an imported row is refused if its object has changed since the file was exported. */
+/** From this version, an import's edit of a network, pool or region ignores revisions that the same import has made. */
 export const EDITED_EXPORT_VERSION = 21
 
 /** From this version, the query is part of the request that is stored under an Idempotency-Key. */

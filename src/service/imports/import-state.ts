@@ -1,7 +1,13 @@
 // The state as the import planner reads it.
 
-import type { NatInside } from '../../export/index.js'
-import type { Holder, NumberPoolView, PlanningState } from '../../import/index.js'
+import type { EntryKind, NatInside } from '../../export/index.js'
+import type {
+  ExportedObject,
+  Holder,
+  Item,
+  NumberPoolView,
+  PlanningState,
+} from '../../import/index.js'
 import {
   type Address,
   type AddressRange,
@@ -42,6 +48,7 @@ import { allPages } from '../all-pages.js'
 import { networkIdsOf, zoneNetworksSeenBy, zonesSeenBy } from '../dns/zones.js'
 import { natInsideOf } from '../exports/nat.js'
 import type { View } from '../view.js'
+import { exportedObject } from './exported-object.js'
 
 /** Does not cache `view.reads`, as a snapshot may replace the state between event loop turns. */
 export class ImportState implements PlanningState {
@@ -180,6 +187,10 @@ export class ImportState implements PlanningState {
       within => reads.keptIn(network.id, within),
       version,
     )
+  }
+
+  exportedObject(kind: EntryKind, id: number, item: Item): ExportedObject | null {
+    return exportedObject(this, kind, id, item)
   }
 
   natInsideOf(allocation: Allocation): NatInside | null {

@@ -23,6 +23,7 @@ type Props = { readonly importJob: Import; readonly choices: Choices }
 export function ImportOptions({ importJob, choices: savedChoices }: Props): ReactNode {
   // Pending choices are those that the user has changed and the preview does not reflect yet.
   const choices = { ...savedChoices, ...usePendingChoices() }
+  const existing = choices.existing ?? (choices.restore ? 'overwrite' : 'fill')
   const vrfs = useManagedVrfs()
   const mappedFields = importJob.columns.map(({ use }) => use)
   const hasLeases =
@@ -40,15 +41,26 @@ export function ImportOptions({ importJob, choices: savedChoices }: Props): Reac
       )}
       <SelectField
         label={t('existingEntries')}
-        value={choices.existing ?? 'fill'}
-        onChange={existing => changeChoices({ existing })}
+        value={existing}
+        onChange={value => changeChoices({ existing: value })}
         options={[
           ['fill', t('fillEmpty')],
           ['overwrite', t('overwrite')],
           ['keep', t('keepUnchanged')],
         ]}
       />
-      {importJob.kind === 'ipam' && choices.existing === 'overwrite' && (
+      {importJob.kind === 'ipam' && (
+        <SelectField
+          label={t('changesSinceExport')}
+          value={String(choices.restore ?? false)}
+          onChange={value => changeChoices({ restore: value === 'true' })}
+          options={[
+            ['false', t('keepThoseChanges')],
+            ['true', t('restoreFromFile')],
+          ]}
+        />
+      )}
+      {importJob.kind === 'ipam' && existing === 'overwrite' && (
         <SelectField
           label={t('emptyCells')}
           value={String(choices.clear_empty ?? false)}

@@ -42,6 +42,8 @@ export type Choices = {
   readonly cells: readonly Cell[]
   /** How to treat objects that already exist: `fill`, `overwrite` or `keep`. */
   readonly existing?: string
+  /** Whether every row of an export counts, also against changes that were made since. */
+  readonly restore?: boolean
   /** Whether empty cells of our own format clear their fields, whatever columns it has. */
   readonly clear_empty?: boolean
   /** For the rows that name none. */

@@ -54,8 +54,14 @@ export async function judgeEdit(
 
 async function tryEdit(node: TestNode, before: State, edit: Edit): Promise<Trial> {
   const { entry, field, typed, format, hasAllRows } = edit
-  const entries = { ...(hasAllRows && before), [keyOf(entry)]: { ...entry, [field]: typed } }
-  const file = fileOf(format, Object.values(entries), typed === undefined ? field : undefined)
+  const edited = { ...entry, [field]: typed }
+  // A whole export keeps its stamps, and a single row stands for a file that a script has written.
+  const entries = hasAllRows
+    ? (await node.stampedEntries()).map(one =>
+        keyOf(one) === keyOf(entry) ? { ...one, ...edited } : one,
+      )
+    : [edited]
+  const file = fileOf(format, entries, typed === undefined ? field : undefined)
   const plan = preview(node, file, 'overwrite')
   const planned = plan.rows
   if (plan.parts.stepCount === 0) return { planned, rows: planned, after: before, undone: before }

@@ -13,9 +13,9 @@ export function fileOf(format: FileFormat, entries: readonly Fields[], removed?:
   const columns = columnsOf(entries.map(({ entry }) => entry)).filter(name => name !== removed)
   const rows = entries.map(entry => {
     const filled = Object.entries(entry).filter(([, value]) => value !== null)
-    return [...cellsOf(Object.fromEntries(filled) as Entry, columns)]
+    return [...cellsOf(Object.fromEntries(filled) as Entry, columns), entry.export_stamp ?? null]
   })
-  const data = [['entry', ...columns], ...rows]
+  const data = [['entry', ...columns, 'export_stamp'], ...rows]
   if (format === 'csv') return Buffer.from(csvText(data.map(row => row.map(escapeFormula))))
   return xlsx.build([{ name: 'Edited', data, options: {} }], { writeOptions: { bookSST: true } })
 }

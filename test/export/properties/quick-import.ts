@@ -14,7 +14,8 @@ export type Applied = { readonly uid: string; readonly rows: readonly Row[] }
 export function preview(node: TestNode, file: Buffer, existing: PlanOptions['existing']): Preview {
   const { nowMs, user } = node
   // A file of one kind may have no column that lets it clear.
-  const parsed = parseImportFile(file, { ...noChoices, nowMs, clearEmpty: true })
+  const clusterUuid = node.gateway.store.reads.cluster()?.clusterUuid ?? ''
+  const parsed = parseImportFile(file, { ...noChoices, nowMs, clearEmpty: true, clusterUuid })
   return previewOn(node.gateway.store, parsed, { existing }, { user, timeMs: nowMs })
 }
 

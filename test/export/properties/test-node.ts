@@ -75,7 +75,12 @@ export class TestNode {
     return json
   }
 
+  /** The entries of an export, without the stamps that tie them to this cluster. */
   async entries(): Promise<Fields[]> {
+    return (await this.stampedEntries()).map(({ export_stamp: _, ...entry }) => entry)
+  }
+
+  async stampedEntries(): Promise<Fields[]> {
     return (await this.get('/api/v1/export?format=json')).entries
   }
 

@@ -10,7 +10,8 @@ export async function checkWholePlan(source: TestNode, fail: Fail): Promise<Answ
   const scopes = await itemsOf(source, '/api/v1/dhcp/scopes')
   // A take-over also takes what is only tagged so far, so the source gets one too.
   for (const { cidr } of scopes) await takeOver(source, cidr, fail)
-  const file = await source.exportAs('json')
+  // Both nodes have the same cluster UUID, so the file must have no stamps.
+  const file = Buffer.from(JSON.stringify({ revision: 1, entries: await source.entries() }))
   const copy = await TestNode.empty(source.nowMs)
   try {
     const importFile = (): Applied => apply(copy, preview(copy, file, 'fill'))

@@ -1,10 +1,12 @@
 // A host's `dns_ttl` and `dns_only` do only what their author may do, and any value can be stored.
+
 import type { Test } from 'tap'
 import { resolve } from '../../../src/dns/resolve.js'
 import { readDifference } from '../../../src/dns/transfer/difference.js'
 import type { Zone } from '../../../src/ledger/index.js'
 import { network } from '../../ledger/world.js'
 import { hostWith } from '../../ledger/zone-commands.js'
+import { entriesOfExport } from '../../support/export-entries.js'
 import { openGateway } from '../../support/store-gateway.js'
 import { t } from '../../support/tap.js'
 import { type Ask, startScoped } from '../access/scoped.js'
@@ -170,9 +172,11 @@ t.test('an import keeps a cap, says so of a new one, and its undo restores it', 
   t.same(answered(), [60])
   const exported = (await admin('GET export?format=json')).text
   const other = await start(t)
-  await other.importing(other.admin, exported)
+  // Both have the same cluster UUID, so the file must have no stamps.
+  const foreign = JSON.stringify({ revision: 1, entries: entriesOfExport(exported) })
+  await other.importing(other.admin, foreign)
   t.same(other.answered(), [60], 'in another cluster')
-  await other.importing(other.admin, exported.replace(String(DAY), '900'))
+  await other.importing(other.admin, foreign.replace(String(DAY), '900'))
   t.same(other.answered(), [60], 'also with another value')
 
   const lifted = exported.replace(/"ttl_capped": ?true/, '"ttl_capped":false')

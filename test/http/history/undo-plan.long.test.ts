@@ -1,7 +1,9 @@
 // POST /api/v1/changes/{revision}/undo for ranges, reservations' details, VLANs and reshaped networks.
+
 import type { Test } from 'tap'
 import { jobSubmitContext } from '../../../src/effects/job-commands.js'
 import type { Command } from '../../../src/ledger/index.js'
+import { entriesOfExport } from '../../support/export-entries.js'
 import { startImportServer } from '../../support/import-server.js'
 import { t } from '../../support/tap.js'
 
@@ -77,7 +79,7 @@ async function start(t: Test) {
       harness.call('POST', `/api/v1/changes/${revision}/undo`, {}),
     get: (path: string) => harness.call('GET', path),
     state: async () =>
-      JSON.parse(await (await fetch(`${harness.url}/api/v1/export?format=json`)).text()).entries,
+      entriesOfExport(await (await fetch(`${harness.url}/api/v1/export?format=json`)).text()),
   }
 }
 

@@ -11,6 +11,8 @@ const DIFFERENCES: readonly (string | null)[] = [
   'row-empty-in-file',
   'row-in-use',
   'row-in-use-as',
+  'row-export-changed',
+  'row-export-gone',
 ]
 
 /** For an import without a source. The response to a source's run has the answer itself. */

@@ -21,6 +21,7 @@ export type UploadOptions = {
   readonly encoding?: string
   readonly existing?: string
   readonly clearEmpty?: boolean
+  readonly restore?: boolean
   readonly column: readonly string[]
   readonly dayOrder?: string
   readonly leases?: boolean
@@ -116,6 +117,7 @@ export async function formOf(
       columns,
       old_server: options.oldServer,
       clear_empty: options.clearEmpty,
+      restore: options.restore,
       ...furtherChoices,
     }),
   )

@@ -77,6 +77,10 @@ export function importCommand(io: ProcessIo): Command {
       ).choices(['fill', 'overwrite', 'keep']),
     )
     .option(
+      '--restore',
+      'restore from an export: also undo what has changed since, and bring back released entries; --existing then defaults to overwrite',
+    )
+    .option(
       '--clear-empty',
       'with --existing overwrite, clear the fields whose cells are empty; applies only to the format of ipam export',
     )

@@ -77,7 +77,7 @@ export class RecordPlanner {
     // A zone file gives every TTL; only one that differs from the zone's is kept.
     const ttl = !item.own && item.ttl === zone.ttl ? null : item.ttl
     const member = stored ?? named.firstOf(record.type)
-    const ofSet = member && this.#retimed(zone, member, item, ttl)
+    const ofSet = member && this.#retimed(zone, member, item, ttl, member === stored)
     if (stored !== undefined) {
       this.inFile.add(stored.id)
       return [row(ofSet ?? this.#unchanged(zone, item))]
@@ -127,13 +127,26 @@ export class RecordPlanner {
     return addVerdict({ phase: 'address', command: { ...command, ttl } })
   }
 
-  /** @param ttl as it would be stored @returns null if the set of the stored record needs no change */
-  #retimed(zone: Zone, stored: DnsRecord, item: RecordItem, ttl: number | null): Verdict | null {
+  /**
+   * @param ttl as it would be stored
+   * @param isStored whether the row is that of the stored record, and not of a new one in its set
+   * @returns null if the set of the stored record needs no change
+   */
+  #retimed(
+    zone: Zone,
+    stored: DnsRecord,
+    item: RecordItem,
+    ttl: number | null,
+    isStored: boolean,
+  ): Verdict | null {
     const [from, to] = [stored.ttl ?? zone.ttl, ttl ?? zone.ttl]
     const isSame = item.own
       ? !gives(item, 'ttl') || ttl === (stored.ttl ?? null)
       : item.ttl === null || from === to
     if (isSame) return null
+    // A new record joins its set, and takes the TTL that the set has now.
+    const conflict = item.own?.conflict
+    if (conflict) return isStored ? refused(...conflict) : ttlDiffers(from, to)
     if (this.merger.mode === 'overwrite' && spares(item, 'ttl')) {
       const kept = clause('row-empty-in-file', { field: 'ttl', stored: `${from}` })
       return leftOut(clause('row-exists'), kept, NOT_CLEARED)

@@ -20,7 +20,7 @@ import { deleteRange } from '../ranges/ranges.js'
 import { returnGrants } from '../teams/grant-returns.js'
 import { isChangedBack } from './changed-back.js'
 import { nodeOf } from './import-kept.js'
-import type { RowUndoRecord, UndoRecord } from './steps.js'
+import type { ImportCommand, RowUndoRecord, UndoRecord } from './steps.js'
 
 type LastIds = Extract<Taken, { kind: 'contents' }>
 
@@ -199,6 +199,21 @@ export function revisionAsLeft(
     revision = before
   }
   return network.revision
+}
+
+/** The network whose revision the step checks, with the revision that it expects. */
+export function guardedNetworkOf(
+  space: CommandContext['space'],
+  step: ImportCommand,
+): { readonly network: Network; readonly ifRevision: number } | null {
+  if (!('ifRevision' in step) || step.ifRevision === null) return null
+  const namesNetwork =
+    step.type === 'subnet.update' ||
+    step.type === 'region.update' ||
+    (step.type === 'source.remove' && step.kind === 'network')
+  const poolNode = step.type === 'pool.update' ? space.pool(step.name) : null
+  const node = namesNetwork ? space.node(step.id) : poolNode
+  return node ? { network: node.network, ifRevision: step.ifRevision } : null
 }
 
 function isNetworkChangedBack(

@@ -8,7 +8,11 @@ import { guardHosts } from '../../core/hosts/host-guard.js'
 import type { Result } from '../../core/outcomes.js'
 import { limitSize } from '../../core/size-limit.js'
 import type { Taken } from '../../core/taken.js'
-import { GIVE_BACK_VERSION, IMPORT_EDIT_VERSION } from '../../declarations/command-versions.js'
+import {
+  EDITED_EXPORT_VERSION,
+  GIVE_BACK_VERSION,
+  IMPORT_EDIT_VERSION,
+} from '../../declarations/command-versions.js'
 import { DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'
 import { createCustomField } from '../catalogue/custom-fields.js'
 import { createTag } from '../catalogue/tag-catalogue.js'
@@ -25,8 +29,8 @@ import { createRegion } from '../regions/regions.js'
 import { markEntry } from '../sources/marking.js'
 import { removeEntry } from '../sources/removal.js'
 import { checkStepOfSource, notForSources } from '../sources/step-guard.js'
-import { isSourceStep, type RemoveStep, type SourceStep } from '../sources/steps.js'
-import { revisionAsLeft } from './give-back.js'
+import { isSourceStep, type SourceStep } from '../sources/steps.js'
+import { guardedNetworkOf, revisionAsLeft } from './give-back.js'
 import { refuseUngrantedStep } from './grants.js'
 import { importBlock, importClaim, importReservation } from './import-claims.js'
 import { checkTargetEmpty, scopeCommandOf } from './import-copy.js'
@@ -77,7 +81,7 @@ function runStep(context: CommandContext, step: ImportCommand, uid: string): Ste
     return { decision: invalid('steps', step.type, 'needs every node upgraded'), undoRecord: null }
   if (isSourceStep(step)) return runSourceStep(context, step, uid)
   if (step.type === 'scope.place') return placeScope(context, step)
-  const command = withVlanClaim(context, step)
+  const command = withVlanClaim(context, withOwnRevision(context, step, uid))
   const isNetwork = command.type === 'subnet.create'
   const refused =
     refuseUngrantedStep(context, command) ??
@@ -125,11 +129,19 @@ function runSourceStep(context: CommandContext, step: SourceStep, uid: string): 
   return { decision: done(), undoRecord: undo && { revision: context.revision, ...undo } }
 }
 
-/** An earlier step may have changed the network, by taking its gateway or by giving it the contents of a subnet. */
-function withOwnRevision(context: CommandContext, step: RemoveStep, uid: string): RemoveStep {
-  const network = step.kind === 'network' ? context.space.node(step.id)?.network : undefined
-  if (network === undefined || network.revision <= step.ifRevision) return step
-  return { ...step, ifRevision: revisionAsLeft(context, network, step.ifRevision, uid) }
+/**
+ * An earlier step may have changed the network, by taking its gateway, by giving it the contents of a subnet, or by
+ * editing its pool or region.
+ */
+function withOwnRevision<Step extends ImportCommand>(
+  context: CommandContext,
+  step: Step,
+  uid: string,
+): Step {
+  if (step.type !== 'source.remove' && context.version < EDITED_EXPORT_VERSION) return step
+  const guarded = guardedNetworkOf(context.space, step)
+  if (guarded === null || guarded.network.revision <= guarded.ifRevision) return step
+  return { ...step, ifRevision: revisionAsLeft(context, guarded.network, guarded.ifRevision, uid) }
 }
 
 function placeScope(context: CommandContext, step: ScopeStep): StepOutcome {

@@ -1,5 +1,7 @@
 // Exports and imports of holders and shared addresses, from our own formats and from a NetBox.
+
 import type { Test } from 'tap'
+import { entriesOfExport } from '../../../support/export-entries.js'
 import { startImportServer } from '../../../support/import-server.js'
 import { t } from '../../../support/tap.js'
 
@@ -49,7 +51,7 @@ async function exported({ harness }: Server, format: string): Promise<Buffer> {
 }
 
 const entriesIn = async (server: Server): Promise<Entry[]> =>
-  JSON.parse(`${await exported(server, 'json')}`).entries
+  entriesOfExport(await exported(server, 'json'))
 
 /** Applies the file, and checks that every row went as the preview said. */
 async function imported(t: Test, server: Server, file: string | Buffer) {

@@ -1,4 +1,5 @@
 // Exports and imports of DNS zones and records, in our own formats and as zone files.
+
 import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -7,6 +8,7 @@ import type { Test } from 'tap'
 import { jobSubmitContext } from '../../../../src/effects/job-commands.js'
 import type { Command } from '../../../../src/ledger/index.js'
 import { AccessWorld } from '../../../http/access/access-world.js'
+import { entriesOfExport } from '../../../support/export-entries.js'
 import { startImportServer } from '../../../support/import-server.js'
 import { t } from '../../../support/tap.js'
 
@@ -68,7 +70,7 @@ async function exported({ harness }: Server, format: string): Promise<Buffer> {
 }
 
 const entriesIn = async (server: Server): Promise<Entry[]> =>
-  JSON.parse(`${await exported(server, 'json')}`).entries
+  entriesOfExport(await exported(server, 'json'))
 
 /** Applies the file, and checks that every row went as the preview said. */
 async function imported(t: Test, server: Server, file: string | Buffer, query = '') {

@@ -1,7 +1,9 @@
 // Runs sources over the REST API, and shows the plan as a client sees it.
+
 import type { Test } from 'tap'
 import { type Ask, startScoped } from '../../../http/access/scoped.js'
 import type { Reply } from '../../../http/harness.js'
+import { entriesOfExport } from '../../../support/export-entries.js'
 import type { StoreGateway } from '../../../support/store-gateway.js'
 
 type Json = Reply['json']
@@ -54,7 +56,7 @@ export class Runner {
   }
 
   async exported(): Promise<Json[]> {
-    return (await this.ask('GET export?format=json')).json.entries
+    return entriesOfExport((await this.ask('GET export?format=json')).text)
   }
 
   /** Such as `address 10.0.0.5 web-1`, for the entries whose place begins with `prefix`. */

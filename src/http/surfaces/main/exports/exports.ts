@@ -11,6 +11,7 @@ import {
   isDnsName,
   makeWorkbook,
   reverseZoneOf,
+  Stamps,
   Warnings,
   WORKBOOK_ROWS_MAX,
   WORKBOOK_TYPE,
@@ -130,7 +131,10 @@ async function exportChunks(
   return async function* (signal) {
     const writer = format.open(context)
     yield writer.head
-    for await (const entries of scanExportEntries(call.access, selection, signal))
+    const batches = scanExportEntries(call.access, selection, signal)
+    for await (const entries of name === 'csv' || name === 'json'
+      ? stamped(call, batches)
+      : batches)
       if (entries.length > 0) yield writer.write(entries)
     yield writer.end
   }
@@ -156,7 +160,7 @@ async function sendWorkbook(call: Call, query: Query, cidr: Cidr | null): Promis
   const selection = selectionOf(call, query, cidr, { kinds: entryKinds })
   const chunks = (signal: AbortSignal) => {
     const batches = withinRowLimit(scanExportEntries(call.access, selection, signal))
-    const file = makeWorkbook([...selection.kinds], batches, signal)
+    const file = makeWorkbook([...selection.kinds], stamped(call, batches), signal)
     return cappedFile(call.app, 'workbook', WORKBOOKS_AT_ONCE_MAX, file)
   }
   try {
@@ -165,6 +169,15 @@ async function sendWorkbook(call: Call, query: Query, cidr: Cidr | null): Promis
     throw error instanceof CellTooLong ? new ApiError(413, 'file-too-large', error.message) : error
   }
   return null
+}
+
+/** Our own formats can be edited and imported again, so each of their rows gets a stamp. */
+async function* stamped(
+  { view }: Call,
+  batches: AsyncIterable<readonly Entry[]>,
+): AsyncGenerator<readonly Entry[], void, void> {
+  const stamps = new Stamps(view.reads.cluster()?.clusterUuid ?? '')
+  for await (const entries of batches) yield entries.map(entry => stamps.addTo(entry))
 }
 
 /** @throws ApiError 413 */

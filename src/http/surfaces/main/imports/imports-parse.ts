@@ -43,7 +43,10 @@ export async function parseUpload(call: Call, upload: Upload): ReturnType<typeof
   const zonesHere = zonesSeenBy(call.access)
     .filter(({ id }) => rights?.allows('manage', { zoneId: id }) ?? true)
     .map(zone => zone.name)
-  const allChoices = { ...choices, zonesHere }
+  // A source's listing says what should exist, so it counts as a whole, like a file to restore from.
+  const ignoresStamps = upload.requested.restore === true || choices.source !== null
+  const clusterUuid = ignoresStamps ? null : (call.view.reads.cluster()?.clusterUuid ?? '')
+  const allChoices = { ...choices, zonesHere, clusterUuid }
   const file = await readInProcess(content, allChoices, whenClientGone(call), {
     included: upload.included,
     lookUp: async names => {

@@ -47,6 +47,12 @@ const importOptions = {
         "How to treat existing entries that differ. fill (default): fill in empty fields only; overwrite: use the file's values, and see `clear_empty`; keep: change nothing.",
     }),
   ),
+  restore: Type.Optional(
+    Type.Boolean({
+      description:
+        'Restore from an export of this cluster: import every row, also if it was not edited or its entry has changed or ended since the export. `existing` then defaults to overwrite.',
+    }),
+  ),
   day_order: Type.Optional(
     Type.String({ enum: [...dayOrders], description: 'How to read dates like 5/4/2030.' }),
   ),

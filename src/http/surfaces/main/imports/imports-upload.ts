@@ -111,12 +111,12 @@ function withDistinctNames(files: readonly NamedFile[]): NamedFile[] {
  */
 export async function idempotencyOfUpload(
   call: Call,
-  { name, content, included, choices, options }: Upload,
+  { name, content, included, choices, options, requested }: Upload,
   further: object = {},
 ): Promise<IdempotencyKey | null> {
   if (call.header('idempotency-key') === undefined) return null
   // A node of an earlier release, which knows no zones, must come to the same hash.
-  const { zonesHere: _zones, fileName: _name, ...chosen } = choices
+  const { zonesHere: _zones, fileName: _name, clusterUuid: _cluster, ...chosen } = choices
   const { zones, origin, oldServer, clearEmpty, source, ...others } = chosen
   const file = Buffer.isBuffer(content)
     ? await hashOf(call, content)
@@ -131,6 +131,7 @@ export async function idempotencyOfUpload(
     ...(origin !== null && { origin }),
     ...(oldServer.length > 0 && { oldServer }),
     ...(clearEmpty && { clearEmpty }),
+    ...(requested.restore && { restore: true }),
     ...(included && { included: await hashOf(call, included) }),
     ...(source !== null && { source }),
     ...further,
@@ -161,7 +162,8 @@ function uploadOf(
   name: string | null,
   requestOptions: RequestOptions,
 ): Upload {
-  const { vrf = DEFAULT_VRF_NAME, existing = 'fill', columns = {}, cells = [] } = requestOptions
+  const { vrf = DEFAULT_VRF_NAME, columns = {}, cells = [] } = requestOptions
+  const existing = requestOptions.existing ?? (requestOptions.restore ? 'overwrite' : 'fill')
   return {
     name: name?.slice(0, NAME_CHARACTERS_MAX) ?? null,
     content,

@@ -171,7 +171,7 @@ export class ImportView {
     for (const [row, type, refusal] of [...refused.filter(hasRow), ...stops])
       this.#outcomes.set(row, {
         result: 'refused',
-        why: reasonOf([wordRefusal(this.access, refusal)]),
+        why: reasonOf(whyNotApplied(this.access, type, refusal)),
         planned: plannedAs(type),
       })
     for (const [row, type] of same.filter(hasRow)) {
@@ -231,6 +231,13 @@ function plannedAs(type: ImportCommand['type']): RowResult {
   if (type === 'source.remove') return 'remove'
   const isMark = type.startsWith('source.') || type === 'reservation.mark-cloud'
   return isMark || type.endsWith('.update') ? 'change' : 'add'
+}
+
+/** Only the edits of an exported file name the revision that they expect. */
+function whyNotApplied(access: Access, type: string, refusal: Refusal): Clause[] {
+  return refusal.code === 'revision-mismatch' && type.endsWith('.update')
+    ? [clause('row-changed-since'), clause('row-export-again')]
+    : [wordRefusal(access, refusal)]
 }
 
 function whyNotUndone(access: Access, why: WhyKept): Clause {
