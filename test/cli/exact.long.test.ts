@@ -49,7 +49,7 @@ t.test('an unset variable does not widen a command', async t => {
     'export --pool=',
     'release --holder ci --pool=',
     'holder list ',
-    'dhcp leases ',
+    'dhcp why ',
     'dhcp rule add net-1 phones --mac=',
     'token create --from=',
     'token create --for=',

@@ -206,7 +206,7 @@ async function addOtherObjects({ post, pick }: Builder): Promise<void> {
     const network = await post('/api/v1/networks', {
       cidr: `192.168.${n}.0/24`,
       vlan_id: pick([7, 8]),
-      tags: [pick(['lab', 'env=prod'])],
+      tags: [pick(['lab', 'prod'])],
     })
     await post('/api/v1/allocations', {
       network_id: network.id,

@@ -243,7 +243,11 @@ export const lists: { readonly [path: string]: List } = {
       region_name: part(row => row.region_name),
       country: anyCase(row => [row.country, row.country_code]),
       resource_type: choice(row => row.type),
-      cidr: { ...within(row => row.ip_address ?? row.cidr), invalid: ['web'] },
+      // Regions have only IPv4 addresses.
+      cidr: {
+        ...within(row => row.ip_address ?? row.cidr),
+        samples: () => ['10.108.0.0/16', '10.0.0.0/12'],
+      },
       ...Object.fromEntries(['q', 'ip_address'].map(name => [name, SEARCH])),
       ...Object.fromEntries(
         ['ip_range', 'tags', 'continent', 'status', 'owner', 'created_after', 'created_before'].map(

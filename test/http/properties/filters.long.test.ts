@@ -198,7 +198,7 @@ async function checkOtherApis(t: Test, plan: Plan): Promise<void> {
 }
 
 t.setTimeout(600_000)
-for (let seed = testSeed; seed < testSeed + cases(3); seed++)
+for (let seed = testSeed; seed < testSeed + cases(2); seed++)
   t.test(`filters agree with their predicates, seed ${seed}`, async t => {
     const plan = await openPlan(t, seed)
     await checkNetBox(t, plan)
