@@ -216,6 +216,7 @@ export {
   DEFAULT_STATUS,
   type EntryKey,
   entryKeyOf,
+  isLabelRemoval,
   isPlain,
   networkStatuses,
   type ReferenceKey,
@@ -224,6 +225,8 @@ export {
   statusOf,
   tagsAfter,
   tagValue,
+  unnamedLabels,
+  withLabelRemovals,
 } from './tag-fields.js'
 export { anyValueKeyOf, anyValuePattern, matchesTagPattern, tagKeyOf } from './tag-patterns.js'
 export { fillTemplate, type Placeholders } from './template.js'

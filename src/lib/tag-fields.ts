@@ -45,7 +45,7 @@ export function statusOf(tags: readonly string[]): string {
   return tagValue(tags, 'status') ?? DEFAULT_STATUS
 }
 
-/** The tags after applying the request. @returns undefined if it sets no field stored as a tag */
+/** The tags to send for the request. @returns undefined if it sets no field stored as a tag */
 export function tagsAfter(
   old: readonly string[],
   { tags, status, tenant, site }: TagInput,
@@ -58,7 +58,26 @@ export function tagsAfter(
     ...extraTags,
   }
   const hasInput = tags !== undefined || Object.values(keyedTags).some(value => value !== undefined)
-  return hasInput ? changedTags(old, tags, keyedTags) : undefined
+  return hasInput ? withLabelRemovals(old, changedTags(old, tags, keyedTags)) : undefined
+}
+
+/** The keys of the tags that an edit keeps unless it names them. The ledger's rules depend on this list. */
+const keptKeys = ['tenant', 'site', 'role', 'status', 'rir', 'ip-role'] as const
+
+/** Whether the tag, such as `tenant=`, removes a label in an edit. */
+export function isLabelRemoval(tag: string): boolean {
+  return keptKeys.some(key => tag === `${key}=`)
+}
+
+/** The labels among the old tags that the new ones neither set nor remove. */
+export function unnamedLabels(old: readonly string[], tags: readonly string[]): string[] {
+  const keys = keptKeys.filter(key => tagValue(tags, key) === null)
+  return old.filter(tag => keys.some(key => tag.startsWith(`${key}=`)))
+}
+
+/** What an edit must send to replace the old tags with exactly these. */
+export function withLabelRemovals(old: readonly string[], tags: readonly string[]): string[] {
+  return [...tags, ...unnamedLabels(old, tags).map(tag => tag.slice(0, tag.indexOf('=') + 1))]
 }
 
 /** The value of the `key=value` tag, or null if there is none. */

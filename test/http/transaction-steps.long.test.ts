@@ -108,7 +108,7 @@ t.test('labels, gateway names and warnings are those of the single requests', as
       timeless((await harness.call('GET', '/api/v1/allocations?all=true')).json)
     t.same(await hosts(stepwise), await hosts(single))
   }
-  t.same(codes, ['network-is-reserved', 'vlan-not-linked', 'labels-dropped'])
+  t.same(codes, ['network-is-reserved', 'vlan-not-linked'])
 })
 
 const named = { create_network: { cidr: '10.0.0.0/16', gateway: 'first', gateway_name: 'core' } }

@@ -24,6 +24,7 @@ import { edited } from './model-edits.js'
 import { renewalWarnings } from './model-expiry.js'
 import { outsideGrants } from './model-grant-cuts.js'
 import { takenByReservation, textOf } from './model-holders.js'
+import { tagsAfterEdit } from './model-labels.js'
 import { displaced, promised, promising, warningOf } from './model-promises.js'
 import { type Now, refuse } from './model-refused.js'
 import {
@@ -237,7 +238,8 @@ export class ModelClaims {
 
   updateNetwork(command: Of<'network.update'>): Network {
     const old = this.findNetwork(command.id)
-    const network = edited(this.now, old, { ...old, ...command.set })
+    const tags = tagsAfterEdit(old.tags, command.set.tags)
+    const network = edited(this.now, old, { ...old, ...command.set, tags })
     this.space.replaceNetwork(network)
     return network
   }
@@ -377,7 +379,7 @@ export class ModelClaims {
       hostname: hostname === undefined ? found.hostname : hostname,
       description: description === undefined ? found.description : description,
       owner: owner === undefined ? found.owner : owner,
-      tags: tags ?? found.tags,
+      tags: tagsAfterEdit(found.tags, tags),
       details: detailsAfter(found.details, said),
     }
     const former = displaced(this.now, found, after)

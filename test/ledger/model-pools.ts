@@ -18,6 +18,7 @@ import { rangeInTheWay } from './model-holders.js'
 import { passHolds } from './model-holds.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { giveWay, keptIn, reservedFirmly } from './model-kept.js'
+import { withKeptSites } from './model-labels.js'
 import { type Now, refuse } from './model-refused.js'
 import { isHeld, isLive, rangeOf } from './model-space.js'
 
@@ -111,7 +112,10 @@ export class ModelPools {
     }
     if (!isMore) {
       giveWay(this.claims, keptIn(space, network))
-      space.networks = space.networks.filter(other => other !== network)
+      space.networks = withKeptSites(
+        this.claims,
+        space.networks.filter(other => other !== network),
+      )
     } else this.keepNetwork(network)
     return { type: 'none' }
   }

@@ -19,6 +19,7 @@ import { edited } from './model-edits.js'
 import { passHolds } from './model-holds.js'
 import { hostsIn, type ModelHosts } from './model-hosts.js'
 import { giveWay, keptIn, reservedFirmly } from './model-kept.js'
+import { tagsAfterEdit, unnamedLabels, withKeptSites } from './model-labels.js'
 import { type Now, refuse } from './model-refused.js'
 import { contains, isLive, rangeOf, touches } from './model-space.js'
 import { skippedAmong, unusedAmong } from './model-unused.js'
@@ -55,7 +56,9 @@ export class ModelRegions {
     const region = { name, owner: owner ?? createdByName, status: 'Active', ...made } as const
     if (there !== undefined) {
       const said = { description: description ?? there.description }
-      const tagged = { tags: tags.length > 0 ? tags : there.tags }
+      const tagged = {
+        tags: tags.length > 0 ? [...tags, ...unnamedLabels(there.tags, tags)] : there.tags,
+      }
       return this.replace(there, { ...there, ...said, ...tagged, region })
     }
     const at = { vrf: 'default', place: { cidr }, holdHours: 0, description, tags }
@@ -71,7 +74,7 @@ export class ModelRegions {
     const changed = {
       ...network,
       description: description === undefined ? network.description : description,
-      tags: tags ?? network.tags,
+      tags: tagsAfterEdit(network.tags, tags),
       region: { ...(network.region as NonNullable<Network['region']>), ...facts },
     }
     return { type: 'network', network: this.replace(network, changed) }
@@ -101,7 +104,10 @@ export class ModelRegions {
     }
     giveWay(this.claims, keptIn(space, network))
     space.ranges = space.ranges.filter(({ networkId }) => networkId !== id)
-    space.networks = space.networks.filter(other => other !== network)
+    space.networks = withKeptSites(
+      this.claims,
+      space.networks.filter(other => other !== network),
+    )
     return { type: 'region-retired', hosts: hosts.length }
   }
 

@@ -23,17 +23,12 @@ import { type Adopted, adopt, adoptedAt, fitsIn } from './model-adoption.js'
 import { note } from './model-cases.js'
 import { checkUnused, type ModelClaims } from './model-claims.js'
 import type { ModelGrants } from './model-grants.js'
-import {
-  claimHolder,
-  gatewayHolder,
-  inTheWay,
-  rangeInTheWay,
-  reserver,
-  textOf,
-} from './model-holders.js'
+import { claimHolder, gatewayHolder, rangeInTheWay, reserver, textOf } from './model-holders.js'
 import { passHolds } from './model-holds.js'
 import { giveWay, isKept, keepFormerGateway, keptIn, passOn, reservedFirmly } from './model-kept.js'
+import { checkContentLabels, withKeptSites, withMergedValues } from './model-labels.js'
 import { checkNamesApart } from './model-names.js'
+import { checkApart, checkBlocksEmpty } from './model-overlaps.js'
 import { refuse, unlessRefused } from './model-refused.js'
 import { contains, isHeld, isInside, isLive, rangeOf, single, touches } from './model-space.js'
 
@@ -117,7 +112,8 @@ export class ModelReshaping {
     // The first gateway among them stays. A network that is no subnet takes the attributes that come with it.
     const routed = sources.find(source => gatewayOf(source) !== null)?.subnet ?? null
     const subnet = network.subnet ? { ...network.subnet, gateway: routed?.gateway ?? null } : routed
-    return this.replace(outerFirst(sources), [{ ...network, ...cidr, subnet }])[0] as Result
+    const merged = withMergedValues(this.claims, { ...network, ...cidr, subnet }, sources)
+    return this.replace(outerFirst(sources), [merged])[0] as Result
   }
 
   move(command: Command<'network.move'>): Result {
@@ -156,7 +152,10 @@ export class ModelReshaping {
     if (!toParent) passHolds(this.claims, network)
     else if (!unlessRefused(() => [passHolds(this.claims, network)]))
       return this.handOver(network, parent)
-    space.networks = space.networks.filter(other => other !== network)
+    space.networks = withKeptSites(
+      this.claims,
+      space.networks.filter(other => other !== network),
+    )
     for (const one of kept) passOn(this.claims, one, heir)
     return { type: 'none' }
   }
@@ -202,10 +201,15 @@ export class ModelReshaping {
     contents.forEach(({ claims }, at) => {
       checkNamesApart([...claims, ...(adoptions[at] as Adopted).claims].filter(isLive))
     })
+    const staying = space.networks.filter(network => !sources.includes(network))
+    const [main] = targets as [Network]
+    if (targets.length === 1 && main.vrfId === sources[0]?.vrfId)
+      checkContentLabels(this.claims, main, staying, [...contents, ...adoptions])
+    const labelled = withKeptSites(this.claims, [...targets, ...staying])
     const placed = contents.flatMap(({ reservations }) => reservations)
     const homeless = sources.flatMap(one => keptIn(space, one)).filter(one => !placed.includes(one))
     giveWay(this.claims, homeless)
-    const networks = targets.map(target => {
+    const networks = labelled.slice(0, targets.length).map(target => {
       const made = target.id === NEW && { id: this.claims.nextNetworkId(), createdMs: now.timeMs }
       return { ...target, ...made, updatedMs: now.timeMs, revision: now.revision }
     })
@@ -215,15 +219,13 @@ export class ModelReshaping {
       this.claims.warnings.push({ code: 'gateway-merged-away', cidr: formatCidr(former), ip })
     }
     if (heir === undefined && targets.every(({ id }) => id !== NEW)) {
-      const [main] = targets as [Network]
       const left = sources.filter(
         one => one.vrfId !== main.vrfId || one.prefixLength !== main.prefixLength,
       )
       this.claims.warnings.push(...this.grants.warningsOf(left, main))
     }
     this.noteHeirs(sources, networks)
-    const others = space.networks.filter(network => !sources.includes(network))
-    space.networks = [...others, ...networks].sort((a, b) => a.id - b.id)
+    space.networks = [...labelled.slice(targets.length), ...networks].sort((a, b) => a.id - b.id)
     const results = networks.map((network, at): Result => {
       adopt(this.claims, network, adoptions[at] as Adopted)
       adopt(this.claims, network, { ...NOTHING, ...contents[at] })
@@ -359,23 +361,6 @@ function losingGateways(sources: readonly Network[], targets: readonly Network[]
       target => gatewayOf(target) === gateway && contains(usableRange(target), single(gateway)),
     )
   })
-}
-
-/** The claims of the sources may not overlap in one network, as a block and those in a network inside it would. */
-function checkApart(target: Network, content: Content): void {
-  const claims = [...content.claims].sort((a, b) => Number(a.first - b.first))
-  claims.forEach((claim, at) => {
-    if (claims.slice(0, at).some(other => touches(other, claim))) refuse(inTheWay(target, claim))
-  })
-}
-
-/** Nor may a reservation lie in a block, or anything in a block that comes from the parent. */
-function checkBlocksEmpty(target: Network, parts: readonly Content[]): void {
-  const claims = parts.flatMap(part => part.claims)
-  const ranges = [...claims, ...parts.flatMap(part => part.reservations).map(networkRange)]
-  for (const block of claims.filter(({ kind }) => kind === 'block')) {
-    if (ranges.some(one => one !== block && contains(block, one))) refuse(inTheWay(target, block))
-  }
 }
 
 function networkInTheWay(target: Network, network: Network): Refusal {

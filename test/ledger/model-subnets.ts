@@ -1,5 +1,6 @@
 // Subnets: networks with a gateway, VLAN and similar fields. Part of the slow reference model that the ledger is
 // compared with.
+
 import { isDeepStrictEqual } from 'node:util'
 import {
   type Command,
@@ -26,6 +27,7 @@ import {
   keptIn,
   reservedFirmly,
 } from './model-kept.js'
+import { tagsAfterEdit, unnamedLabels } from './model-labels.js'
 import type { ModelNumbers } from './model-numbers.js'
 import { type Now, refuse } from './model-refused.js'
 import { contains, rangeOf, single } from './model-space.js'
@@ -58,7 +60,8 @@ export class ModelSubnets {
     if (there !== undefined) {
       const { allUsable = there.allUsable } = command
       this.checkGateway({ ...there, allUsable }, facts.gateway)
-      return this.replace(there, { ...there, description, tags, subnet, allUsable })
+      const all = [...tags, ...unnamedLabels(there.tags, tags)]
+      return this.replace(there, { ...there, description, tags: all, subnet, allUsable })
     }
     const { allUsable = false } = command
     if (facts.gateway !== null) this.checkNew({ ...cidr, allUsable }, facts.gateway)
@@ -105,7 +108,7 @@ export class ModelSubnets {
       ...network,
       ...(holdHours === undefined ? {} : { holdHours }),
       ...(description === undefined ? {} : { description }),
-      ...(tags === undefined ? {} : { tags }),
+      tags: tagsAfterEdit(network.tags, tags),
       allUsable,
       subnet: network.subnet === null && isNothing ? null : subnet,
     })

@@ -30,6 +30,7 @@ import { identities } from './golden-chapters/identities.js'
 import { importEdits } from './golden-chapters/import-edits.js'
 import { invitations } from './golden-chapters/invitations.js'
 import { keptAddresses, mentionOrigins } from './golden-chapters/kept-addresses.js'
+import { keptLabels } from './golden-chapters/kept-labels.js'
 import { largeChanges } from './golden-chapters/large-changes.js'
 import { earlierLoginTokens, loginTokens } from './golden-chapters/login-tokens.js'
 import { lostNames } from './golden-chapters/lost-names.js'
@@ -147,6 +148,7 @@ function record(): readonly ApplyEntry[] {
   expiryPauses(script)
   holderRequests(script)
   unusedChoice(script)
+  keptLabels(script)
   return script.entries
 }
 

@@ -3,6 +3,7 @@
 import type { Test } from 'tap'
 import { forcedChanges } from './upgrade-endings.js'
 import { holderRequests } from './upgrade-holders.js'
+import { keptLabels } from './upgrade-labels.js'
 import { loginTokens } from './upgrade-login-tokens.js'
 import type { Site } from './upgrade-plan.js'
 import { poolDeletions } from './upgrade-pool-deletion.js'
@@ -30,6 +31,7 @@ const HELD = {
 export const NEW_WRITES: readonly ((site: Site) => Promise<NewWrite[]>)[] = [
   loginTokens,
   poolDeletions,
+  keptLabels,
   site => holderRequests(site, WAITING),
   async () => forcedChanges(WAITING),
 ]

@@ -1,9 +1,11 @@
 // Options that several kinds of thing share: description, tags, custom fields, a host's details and an expiry.
 // An empty value removes what was there.
+
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { clusterNowMs } from '../cluster-time.js'
 import { UsageError } from '../errors.js'
+import { resolveAllocationId } from '../names.js'
 import { time } from '../output/times.js'
 import { gatheredList, positiveNumber, textOrNull } from '../parse.js'
 
@@ -21,13 +23,18 @@ export type HostOptions = DetailOptions & {
   readonly hostname?: string
   readonly mac?: string
   readonly owner?: string
+  readonly vrf?: string
 }
 export type ExpiryOptions = { readonly ttlHours?: number; readonly until?: Date }
 
 export function withDetailOptions(command: Command): Command {
   return command
     .option('-d, --description <text>')
-    .option('-t, --tags <a,b>', 'tags, comma-separated', gatheredList)
+    .option(
+      '-t, --tags <a,b>',
+      'tags, comma-separated; a label such as tenant=acme stays unless you name it, and tenant= removes it',
+      gatheredList,
+    )
     .option('-f, --field <name=value>', 'set a custom field (repeatable)', addField)
 }
 
@@ -75,12 +82,24 @@ export async function detailsOf(
 }
 
 export async function hostDetailsOf(client: Client, options: HostOptions) {
+  const details = await detailsOf(client, 'ip', options)
+  const fields = details.custom_fields
+  if (typeof fields?.nat_inside === 'string')
+    fields.nat_inside = await natInsideId(client, fields.nat_inside, options.vrf)
   return {
-    ...(await detailsOf(client, 'ip', options)),
+    ...details,
     hostname: textOrNull(options.hostname),
     mac_address: textOrNull(options.mac),
     assigned_to: textOrNull(options.owner),
   }
+}
+
+/** A NAT link stores the number in the inside address's id. @param text such as `10.0.0.5`, `10.0.0.5@lab` or `alloc-8` */
+async function natInsideId(client: Client, text: string, ownVrf?: string): Promise<number> {
+  if (/^\d+$/.test(text)) return Number(text)
+  const [, name = text, vrf = ownVrf] = /^([^@]+)@(.+)$/.exec(text) ?? []
+  const id = await resolveAllocationId(client, name, { vrf }, 'linked')
+  return Number(id.slice('alloc-'.length))
 }
 
 /** A caller who may not read the definitions sends text, which the server refuses for a field of another type. */

@@ -2405,6 +2405,7 @@ export type Merge = {
   readonly with: ReadonlyArray<string>
   readonly dry_run?: boolean | undefined
   readonly carry?: ReadonlyArray<'zones' | 'grants'> | undefined
+  readonly leave_zones?: boolean | undefined
 }
 
 export type Message = {
@@ -2415,6 +2416,7 @@ export type Move = {
   readonly vrf: string
   readonly dry_run?: boolean | undefined
   readonly carry?: ReadonlyArray<'zones' | 'grants'> | undefined
+  readonly leave_zones?: boolean | undefined
 }
 
 export type MoveStep = {
@@ -3553,6 +3555,7 @@ export type Resize = {
   readonly cidr: string
   readonly dry_run?: boolean | undefined
   readonly carry?: ReadonlyArray<'zones' | 'grants'> | undefined
+  readonly leave_zones?: boolean | undefined
 }
 
 export type Restoration = {
@@ -4108,6 +4111,7 @@ export type Split = {
   readonly prefix_length: number
   readonly dry_run?: boolean | undefined
   readonly carry?: ReadonlyArray<'zones' | 'grants'> | undefined
+  readonly leave_zones?: boolean | undefined
 }
 
 export type StateHash = {

@@ -55,7 +55,8 @@ export const hostname = Type.String({
 export const tags = Type.Array(Type.String(singleLineOptions(1, TAG_CHARS_MAX)), {
   maxItems: TAGS_PER_OBJECT_MAX,
   nullable: true,
-  description: '`key` or `key=value`.',
+  description:
+    '`key` or `key=value`. An edit keeps the tenant, site, role and status unless it names them; `tenant=` removes the tenant.',
 })
 
 export const ttlHours = Type.Number({

@@ -7,6 +7,7 @@ import { replayHeaders } from '../answer/send.js'
 import type { Call } from '../call.js'
 import { idempotencyOf, ifMatchTags, revisionsOf } from '../request/request-headers.js'
 import { withKnownPermanence } from './holder-fields.js'
+import { withKnownRemovals } from './label-removals.js'
 
 /** The outcome of a command that was applied successfully. */
 export type CommandResult = {
@@ -66,7 +67,7 @@ function submitOnce(
   const scope = `${call.access.idempotencyScope}${scopeSuffix}`
   const mayBePermanent = 'permanent' in command || command.type === 'transaction'
   const known = mayBePermanent ? withKnownPermanence(call, command) : command
-  return call.access.submit(known, idempotencyOf(call, scope, body))
+  return call.access.submit(withKnownRemovals(call, known), idempotencyOf(call, scope, body))
 }
 
 /**

@@ -11,6 +11,12 @@ const carryObstacles = {
   limit: 'there would be too many zones, or too many networks in this one',
 }
 
+const zoneObstacles = {
+  ...carryObstacles,
+  'not-permitted': 'only a manager or admin can change zones',
+}
+const LEAVE_ZONES = 'leave_zones (--leave-zones)'
+
 export const networkRefusals = {
   'vrf-not-found': {
     status: 404,
@@ -134,6 +140,34 @@ export const networkRefusals = {
       `${cidr} would take in ${ip}, a client or node of the DHCP scope around it, which would then be in the wrong network.`,
     chinese: '扩大后的网段会包含外层DHCP作用域的客户端或节点',
     fields: ({ ip }) => ({ address: ip }),
+  },
+  'label-would-change': {
+    status: 409,
+    english: ({ what, key, from, to }) =>
+      `This would change the ${key} of ${what} from ${from ?? 'none'} to ${to ?? 'none'}. First give it a ${key} of its own, or give its old and new network the same ${key}.`,
+    chinese: '此更改会改变主机或网段的租户、站点或角色',
+    fields: ({ what, key, from, to }) => ({ address: what, label: key, from, to }),
+  },
+  'merge-conflict': {
+    status: 409,
+    english: ({ what, cidr, other }) =>
+      `${cidr} and ${other} differ in ${what}, and the merged network can have only one value. Give both the same value first.`,
+    chinese: '要合并的网段在某个字段上不一致',
+    fields: ({ what, cidr, other }) => ({ what, cidr, other }),
+  },
+  'zones-cannot-follow': {
+    status: 409,
+    english: ({ cidr, obstacle }) =>
+      `The DNS zones cannot grow to ${cidr}, because ${zoneObstacles[obstacle]}. Have the zones changed first, or accept hosts without DNS names with ${LEAVE_ZONES}.`,
+    chinese: 'DNS区域无法随该网段扩大',
+    fields: ({ cidr, obstacle }) => ({ cidr, obstacle }),
+  },
+  'names-would-vanish': {
+    status: 409,
+    english: ({ count, name, obstacle }) =>
+      `DNS would lose ${countWithNoun(count, 'record')}${name === null ? '' : `, such as ${name}`}${obstacle === null ? '' : `, because ${zoneObstacles[obstacle]}`}. Have the zones changed first, or change the network with ${LEAVE_ZONES}, which accepts the loss.`,
+    chinese: '此更改会使DNS记录消失',
+    fields: ({ count, name, obstacle }) => ({ count, name, obstacle }),
   },
   'carry-not-permitted': {
     status: 403,

@@ -7,8 +7,6 @@ export const planWarnings: Sentences<PlanWarning> = {
     `The pool ${pool} shares VLAN ids with ${other}: an id taken in one is taken in both. If they serve separate sites, give ${pool} a layer-2 domain of its own.`,
   'vlan-not-linked': ({ cidr, vlan, id }) =>
     `${cidr} has only a VLAN number, and is not linked to the VLAN ${vlan}. To link it, set its vlan to ${id}.`,
-  'labels-dropped': ({ cidr, tags }) =>
-    `${cidr} has lost ${tags}: tenant, site, role and status are stored as tags, and the new tags replaced them all.`,
   'other-family-stays': ({ name, ip }) =>
     `${name} also has the address ${ip}, which stays as it is.`,
 }

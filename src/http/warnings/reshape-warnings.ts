@@ -44,8 +44,6 @@ export const reshapeWarnings: Sentences<GrantWarning | ReshapeWarning | SourceWa
     `The DHCP clients of ${cidr} learn the new mask ${mask} at their next renewal. Give it to the router and other fixed hosts before you widen the range.`,
   'broadcast-option-stays': ({ cidr }) =>
     `The DHCP scope of ${cidr} sets option 28, the broadcast address, which does not follow the new mask. Change or remove it.`,
-  'inner-networks-lose-site': warning =>
-    `The networks inside ${warning.cidr} stay, but ${listed(warning, 'network')} will lose the inherited site ${warning.site}.`,
   'other-site-loses-hosts': ({ site, count, ip }) =>
     `This also deletes ${countWithNoun(count, 'host')} labelled with the site ${site}${count === 1 ? ':' : ', such as'} ${ip}. Check whether that site still needs ${count === 1 ? 'it' : 'them'}.`,
   'source-ownership-ended': ({ what, source }) =>

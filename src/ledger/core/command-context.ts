@@ -169,6 +169,11 @@ export class CommandContext {
     return this.undoes !== null
   }
 
+  /** Whether the running step writes values that were recorded elsewhere: in the history, or in an imported file. */
+  get isUndoOrImport(): boolean {
+    return this.isUndo || this.isReverting || this.taken !== null
+  }
+
   /** Who changes are attributed to in history. */
   get origin(): Origin {
     return this.currentOrigin

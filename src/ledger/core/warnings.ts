@@ -18,14 +18,13 @@ import type { NameWarning } from './dns/published.js'
 
 export type PlanWarning =
   | { readonly code: 'vlan-ids-shared'; readonly pool: string; readonly other: string }
-  // The API gives these three, and they are not stored: only it knows what a request left out.
+  // The API gives these two, and they are not stored: only it knows what a request left out.
   | {
       readonly code: 'vlan-not-linked'
       readonly cidr: string
       readonly vlan: string
       readonly id: string
     }
-  | { readonly code: 'labels-dropped'; readonly cidr: string; readonly tags: string }
   | { readonly code: 'other-family-stays'; readonly name: string; readonly ip: string }
 
 /** The API gives these warnings for changes of the leader or the members. They are never stored. */

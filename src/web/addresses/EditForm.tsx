@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { Refusal } from '../api/refusal'
 import type { Allocation, Api } from '../api/types'
+import { withLabelRemovals } from '../networks/labels'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { CheckboxField, Field, type FieldReader, Form } from '../parts/Form'
@@ -46,7 +47,9 @@ export function EditForm({ networkId, row, onClose }: Props): ReactNode {
     const customChanges = changedValues(form)
     const changed = {
       ...Object.fromEntries(changedEntries),
-      ...(readField('tags') !== tags && { tags: splitList(readField('tags')) }),
+      ...(readField('tags') !== tags && {
+        tags: withLabelRemovals(before.tags ?? [], splitList(readField('tags'))),
+      }),
       ...(Object.keys(customChanges).length > 0 && { custom_fields: customChanges }),
     }
     const both =

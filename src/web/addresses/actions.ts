@@ -5,6 +5,7 @@ import { queryClient } from '../api/client'
 import type { Request } from '../api/request'
 import type { Allocation, Api } from '../api/types'
 import { type Warning, withdrawWarnings } from '../api/warnings'
+import { withLabelRemovals } from '../networks/labels'
 import { previousValues } from '../parts/customValues'
 import { copy } from '../ui/copy'
 import { formatRelativeTime, t } from '../ui/i18n'
@@ -247,6 +248,7 @@ export async function updateDetails(
   const names = Object.keys(changed) as (keyof typeof row)[]
   const before = {
     ...Object.fromEntries(names.map(name => [name, row[name] ?? null])),
+    ...(changed.tags && { tags: withLabelRemovals(changed.tags, row.tags ?? []) }),
     ...(changed.custom_fields && {
       custom_fields: previousValues(changed.custom_fields, row.custom_fields),
     }),

@@ -1,7 +1,9 @@
 // Undoes the latest change to an address.
+
 import { call } from '../api/call'
 import type { Change, CustomValues, FieldSnapshot, Permission } from '../api/types'
 import { isHostField } from '../dhcp/scope'
+import { withLabelRemovals } from '../networks/labels'
 import { type CustomChanges, previousValues } from '../parts/customValues'
 import { refresh, restore, undoAllocation, undoRenewal } from './actions'
 import { hoursUntil } from './durations'
@@ -55,7 +57,11 @@ export function undoOf(change: Change): Undo | undefined {
       const changed = Object.keys(after ?? {}).filter(
         name => editableFields.has(name) && differs(name),
       )
-      const previous = changed.map(name => [patchNames[name] ?? name, before?.[name] ?? null])
+      const tags = withLabelRemovals(tagsOf(after), tagsOf(before))
+      const previous = changed.map(name => [
+        patchNames[name] ?? name,
+        name === 'tags' ? tags : (before?.[name] ?? null),
+      ])
       const custom = formerCustomFields(before, after)
       if (previous.length === 0 && custom === undefined) return undefined
       const run = async (): Promise<void> => {
@@ -74,6 +80,9 @@ export function undoOf(change: Change): Undo | undefined {
       return undefined
   }
 }
+
+const tagsOf = (snapshot: FieldSnapshot | null): readonly string[] =>
+  (snapshot?.tags ?? []) as readonly string[]
 
 /** Previous values of the changed custom fields; undefined if none changed. */
 function formerCustomFields(

@@ -1,7 +1,8 @@
 // Shows what a bulk edit would change, and asks for confirmation.
+
 import { Button } from '@mantine/core'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { statusText } from '../networks/labels'
+import { isLabelRemoval, statusText } from '../networks/labels'
 import { t } from '../ui/i18n'
 import { Unbroken } from '../ui/Unbroken'
 import { PreviewWarnings } from '../ui/Warnings'
@@ -70,5 +71,6 @@ export function EditPreview({ kind, plan, onConfirm, onBack }: Props): ReactNode
 
 function shown(name: string, value: unknown): ReactNode {
   if (name === 'status') return statusText(String(value ?? 'active'))
-  return [value ?? []].flat().join(', ') || <i>{t('empty')}</i>
+  const values = [value ?? []].flat().filter(one => name !== 'tags' || !isLabelRemoval(one))
+  return values.join(', ') || <i>{t('empty')}</i>
 }

@@ -1,8 +1,9 @@
 // Works out what a bulk edit would change in each row, and asks the node whether it would accept that.
+
 import { call, Refusal } from '../api/call'
 import { previewOf, withinPatience } from '../api/preview'
 import { distinct, type Warning } from '../api/warnings'
-import { labelKeys } from '../networks/labels'
+import { labelKeys, withLabelRemovals } from '../networks/labels'
 import { type RowChange, sendInBatches, type Values } from './batches'
 import { readAll } from './change'
 import { isReservation, type Kind } from './selection'
@@ -100,8 +101,14 @@ function changeOf(kind: Kind, row: Row, edit: BulkEdit): RowChange | undefined {
     id,
     name: String(row.cidr ?? row.ip),
     revision,
-    before: { ...Object.fromEntries(oldValues), ...(touchesTags && { tags: oldTags }) },
-    after: { ...Object.fromEntries(differing), ...(haveTagsChanged && { tags }) },
+    before: {
+      ...Object.fromEntries(oldValues),
+      ...(touchesTags && { tags: withLabelRemovals(tags, oldTags) }),
+    },
+    after: {
+      ...Object.fromEntries(differing),
+      ...(haveTagsChanged && { tags: withLabelRemovals(oldTags, tags) }),
+    },
   }
 }
 

@@ -10,7 +10,7 @@ const kinds = ['zones', 'grants'] as const
 export type CarryKind = (typeof kinds)[number]
 type Carry = NonNullable<Api.DryRun['carry']>
 
-export const followingKinds = (carry: Carry | undefined): CarryKind[] =>
+const followingKinds = (carry: Carry | undefined): CarryKind[] =>
   kinds.filter(kind => carry?.[kind].follows)
 
 type Props = { readonly carry: Carry; readonly onChoose: (kinds: readonly CarryKind[]) => void }

@@ -1,13 +1,13 @@
 // Resizes, splits or merges a network that is in use, or moves it to another VRF.
 
-import { TextInput } from '@mantine/core'
+import { Button, TextInput } from '@mantine/core'
 import { type ReactNode, useRef, useState } from 'react'
 import { may } from '../api/rights'
 import { useSession } from '../api/session'
 import { FormButtons, textOf, useSubmit } from '../ui/Form'
 import { t } from '../ui/i18n'
 import { type ReshapeAction, type ReshapeBody, type Reshaping, reshapeNetwork } from './actions'
-import { CarryChoices, type CarryKind, followingKinds } from './CarryChoices'
+import { CarryChoices, type CarryKind } from './CarryChoices'
 import { useVrfs } from './choices'
 import { Effects } from './Effects'
 import type { Network, NetworkTreeData, TreeNode } from './tree/tree'
@@ -16,6 +16,7 @@ import { useDryRun } from './useDryRun'
 
 /** The console splits into at most 2^6 parts; the API allows more. */
 const HALVINGS_MAX = 6
+const ZONE_REFUSALS: ReadonlySet<unknown> = new Set(['zones-cannot-follow', 'names-would-vanish'])
 
 type Props = { readonly network: Network; readonly onClose: () => void }
 
@@ -24,6 +25,9 @@ export function ReshapeForm({ network, onClose }: Props): ReactNode {
   const dryRun = useDryRun()
   const form = useRef<HTMLFormElement>(null)
   const carry = dryRun.effects?.carry
+  // The user has declined the zones, or accepted that DNS names are lost.
+  const leavesZones = useRef(false)
+  const askedKinds = useRef<readonly CarryKind[]>([])
   const requestWith = (kinds: readonly CarryKind[]): Reshaping => ({
     method: 'POST',
     path: `/api/v1/networks/{id}/${action}`,
@@ -31,18 +35,31 @@ export function ReshapeForm({ network, onClose }: Props): ReactNode {
     body: {
       ...bodyOf(action, textOf(new FormData(form.current ?? undefined), 'into')),
       ...(kinds.length > 0 && { carry: kinds }),
+      ...(leavesZones.current && { leave_zones: true }),
     },
   })
   const { refusal, isBusy, submit, run } = useSubmit(async () => {
-    const request = requestWith(followingKinds(carry))
+    const request = requestWith(askedKinds.current)
     const effects = await dryRun.confirms(request)
     if (!effects) return
     await reshapeNetwork(network, action, request, effects)
     onClose()
   })
   const choices = useChoices(network)
+  const choose = (kinds: readonly CarryKind[], declinesZones: boolean): void => {
+    leavesZones.current ||= declinesZones
+    void run(async () => {
+      await dryRun.show(requestWith(kinds))
+      askedKinds.current = kinds
+    })
+  }
+  const forget = (): void => {
+    leavesZones.current = false
+    askedKinds.current = []
+    dryRun.forget()
+  }
   return (
-    <form ref={form} className="new-network" onSubmit={submit} onChange={dryRun.forget}>
+    <form ref={form} className="new-network" onSubmit={submit} onChange={forget}>
       <select
         aria-label={t('resizeSplitMergeMove')}
         value={action}
@@ -82,10 +99,15 @@ export function ReshapeForm({ network, onClose }: Props): ReactNode {
       {carry && (
         <CarryChoices
           carry={carry}
-          onChoose={kinds => void run(() => dryRun.show(requestWith(kinds)))}
+          onChoose={kinds => choose(kinds, carry.zones.follows && !kinds.includes('zones'))}
         />
       )}
       {refusal && <p className="wrong-word">{refusal.message}</p>}
+      {ZONE_REFUSALS.has(refusal?.code) && (
+        <Button variant="default" onClick={() => choose([], true)}>
+          {t('leaveZones')}
+        </Button>
+      )}
       {dryRun.effects && <Effects effects={dryRun.effects} network={network} />}
       {dryRun.hasChanged && <p role="alert">{t('effectsChanged')}</p>}
       <FormButtons

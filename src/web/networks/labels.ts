@@ -18,3 +18,18 @@ export function statusText(status = 'active'): string {
 /** Without the tags in which the labels are stored. */
 export const plainTags = (tags: readonly string[]): string[] =>
   tags.filter(tag => !labelKeys.some(key => tag.startsWith(`${key}=`)))
+
+/** The keys of the tags that an edit keeps unless it names them. */
+const keptKeys = [...labelKeys, 'rir', 'ip-role'] as const
+
+/** What an edit must send to replace the old tags with exactly these: `tenant=` removes the tenant. */
+export function withLabelRemovals(old: readonly string[], tags: readonly string[]): string[] {
+  const has = (list: readonly string[], prefix: string): boolean =>
+    list.some(tag => tag.startsWith(prefix))
+  const removals = keptKeys
+    .map(key => `${key}=`)
+    .filter(prefix => has(old, prefix) && !has(tags, prefix))
+  return [...tags, ...removals]
+}
+
+export const isLabelRemoval = (tag: unknown): boolean => keptKeys.some(key => tag === `${key}=`)

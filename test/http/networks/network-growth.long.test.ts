@@ -10,6 +10,7 @@ import type { Reply } from '../harness.js'
 
 const OFFICE = 'networks/net-4'
 const GROWN = { cidr: '10.2.0.0/23' }
+const LEAVING = { ...GROWN, leave_zones: true }
 const BOTH = { carry: ['zones', 'grants'] }
 const codes = ({ json }: Reply): string[] =>
   (json.warnings ?? []).map(({ code }: { code: string }) => code)
@@ -45,43 +46,46 @@ async function start(t: Test) {
   return { ...world, serve, undo, plan }
 }
 
-t.test('without carry, the dry run and the answer say what stays behind', async t => {
-  const { admin, anna, serve } = await start(t)
-  await serve()
-  await anna('POST tokens', {
-    description: 'cni',
-    scopes: [{ cidr: '10.2.0.0/24' }],
-    level: 'view',
-  })
-  const preview = await admin(`POST ${OFFICE}/resize?dry_run=true`, GROWN)
-  const { access, clients, carry } = preview.json
-  const loss = {
-    user: 'anna',
-    teams: ['desk'],
-    to: null,
-    networks: ['10.2.0.0/24'],
-    allocations: 2,
-  }
-  t.same(access.lose.first, [
-    { ...loss, token: null, from: 'manage' },
-    { ...loss, token: 'cni', from: 'view' },
-  ])
-  t.same(clients.first, [{ ip: '10.2.0.100', mac: '02:00:00:00:00:04', hostname: 'laptop' }])
-  t.same(carry.zones.first, [
-    { name: 'corp.example', is_new: false },
-    { name: '1.2.10.in-addr.arpa', is_new: true },
-  ])
-  t.same(codes(preview), [
-    'clients-learn-mask',
-    'zones-stay-behind',
-    'grants-stay-behind',
-    'tokens-stay-behind',
-    'grants-end',
-  ])
-  t.same((await admin(`POST ${OFFICE}/resize`, GROWN)).json.warnings, preview.json.warnings)
-  t.equal((await anna(`GET ${OFFICE}`)).status, 404)
-  t.equal((await admin(`GET ${OFFICE}/dhcp`)).json.cidr, GROWN.cidr)
-})
+t.test(
+  'without carry, zones follow, and the dry run and the answer say what stays behind',
+  async t => {
+    const { admin, anna, serve } = await start(t)
+    await serve()
+    await anna('POST tokens', {
+      description: 'cni',
+      scopes: [{ cidr: '10.2.0.0/24' }],
+      level: 'view',
+    })
+    const preview = await admin(`POST ${OFFICE}/resize?dry_run=true`, GROWN)
+    const { access, clients, carry } = preview.json
+    const loss = {
+      user: 'anna',
+      teams: ['desk'],
+      to: null,
+      networks: ['10.2.0.0/24'],
+      allocations: 2,
+    }
+    t.same(access.lose.first, [
+      { ...loss, token: null, from: 'manage' },
+      { ...loss, token: 'cni', from: 'view' },
+    ])
+    t.same(clients.first, [{ ip: '10.2.0.100', mac: '02:00:00:00:00:04', hostname: 'laptop' }])
+    t.same(carry.zones.first, [
+      { name: 'corp.example', is_new: false },
+      { name: '1.2.10.in-addr.arpa', is_new: true },
+    ])
+    t.same(codes(preview), [
+      'clients-learn-mask',
+      'grants-stay-behind',
+      'tokens-stay-behind',
+      'grants-end',
+    ])
+    t.same((await admin(`POST ${OFFICE}/resize`, GROWN)).json.warnings, preview.json.warnings)
+    t.same((await admin('GET zones/corp.example')).json.networks, [GROWN.cidr])
+    t.equal((await anna(`GET ${OFFICE}`)).status, 404)
+    t.equal((await admin(`GET ${OFFICE}/dhcp`)).json.cidr, GROWN.cidr)
+  },
+)
 
 t.test('zones and grants follow, and an undo takes all of it back', async t => {
   const { admin, anna, serve, undo, plan } = await start(t)
@@ -132,15 +136,16 @@ t.test(
       [bob, 'grants'],
       [bob, 'zones'],
     ] as const) {
-      const refused = await ask(`POST ${OFFICE}/resize`, { ...GROWN, carry: [kind] })
+      const refused = await ask(`POST ${OFFICE}/resize`, { ...LEAVING, carry: [kind] })
       t.same(refusal(refused), [403, 'carry-not-permitted'])
-      const { json, text } = await ask(`POST ${OFFICE}/resize?dry_run=true`, GROWN)
+      const { json, text } = await ask(`POST ${OFFICE}/resize?dry_run=true`, LEAVING)
       t.same(
         [json.carry[kind].obstacle, json.access.lose],
         ['not-permitted', { count: 1, first: [] }],
       )
       t.notMatch(text, ask === bob ? /anna|desk|corp|arpa/ : /anna|desk/)
     }
+    t.same(refusal(await bob(`POST ${OFFICE}/resize`, GROWN)), [409, 'zones-cannot-follow'])
     t.same(await plan(), before)
     await admin(`POST ${OFFICE}/resize`, { ...GROWN, ...BOTH })
     t.same(refusal(await undo(mia)), [403, 'carry-not-permitted'])
@@ -162,17 +167,45 @@ t.test('a zone follows into another VRF only with all its networks', async t => 
   const { admin, anna, make, undo, plan } = await start(t)
   await make('vrfs', { name: 'lab' })
   const move = (more: object) => admin(`POST ${OFFICE}/move`, { vrf: 'lab', ...more })
-  const preview = await move({ dry_run: true })
+  const preview = await move({ dry_run: true, leave_zones: true })
   t.equal(records(preview.json.names.vanish)[0], 'printer.corp.example 10.2.0.5')
-  t.same(codes(preview), ['zones-stay-behind', 'grants-stay-behind', 'names-vanish', 'grants-end'])
+  t.same(codes(preview), ['grants-stay-behind', 'names-vanish', 'grants-end'])
   const before = await plan()
-  t.same(codes(await move(BOTH)), [])
+  t.same(codes(await move({ carry: ['grants'] })), [])
   t.same(await listed(anna, 'allocations', 'fqdn'), ['printer.corp.example'])
   const undone = await undo()
   t.same([undone.status, codes(undone)], [200, []])
   t.same(await plan(), before)
   await admin('PATCH zones/corp.example', { networks: ['10.2.0.0/24', '10.1.2.0/24'] })
   t.match((await move(BOTH)).text, /corp.example cannot follow: a zone lies in one VRF/)
+  t.same(refusal(await move({})), [409, 'names-would-vanish'])
+})
+
+t.test('a zone does not grow over the names of another zone by default', async t => {
+  const { admin, make } = await start(t)
+  await make('zones', { name: 'wide.example', networks: ['10.2.0.0/16'] })
+  await make('allocations', { ip: '10.2.1.5', hostname: 'vault' })
+  const refused = await admin(`POST ${OFFICE}/resize`, GROWN)
+  t.has(refused.json, { reason: 'names-would-vanish', name: 'vault.wide.example' })
+  t.equal((await admin(`POST ${OFFICE}/resize`, LEAVING)).status, 200)
+})
+
+t.test('an undo takes back the labels that a move or shrinking has passed on', async t => {
+  const { admin, make, undo } = await start(t)
+  await make('vrfs', { name: 'lab' })
+  const parent = await make('networks', { cidr: '172.20.0.0/16', tenant: 'acme' })
+  const { id } = await make('networks', { cidr: '172.20.200.0/24' })
+  const ownTenant = async () => (await admin(`GET networks/${id}`)).json.tenant
+  for (const [request, body] of [
+    [`POST networks/${id}/move`, { vrf: 'lab' }],
+    [`POST networks/${parent.id}/resize`, { cidr: '172.20.0.0/17' }],
+    [`DELETE networks/${parent.id}`, undefined],
+  ] as const) {
+    await admin(request, body)
+    t.equal(await ownTenant(), 'acme', request)
+    const undone = await undo()
+    t.same([undone.status, await ownTenant()], [200, undefined], undone.text)
+  }
 })
 
 t.test('a served network merges with a plain neighbour, whichever is named first', async t => {

@@ -47,7 +47,8 @@ t.test('of a field and its tag, the one that was changed counts', async t => {
   t.equal((await patch({ ...(await read()), tags: ['site=oslo'] })).site, 'oslo')
   t.same((await patch({ site: 'oslo', tags: ['b'] })).tags, ['b', 'site=oslo'])
   t.match(await patch({ site: 'bern', tags: ['site=rome'] }), { code: 400, field: 'site' })
-  t.same((await patch({ tags: ['c'] })).tags, ['c'], 'tags alone replace the whole list')
+  t.same((await patch({ tags: ['c'] })).tags, ['c', 'site=oslo'], 'tags alone keep the labels')
+  t.same((await patch({ site: 'oslo', tags: ['c', 'site='] })).tags, ['c'])
 })
 
 t.test("the gateway's name is created, changed, moved and released", async t => {

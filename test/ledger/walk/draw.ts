@@ -144,7 +144,10 @@ export class Draw {
   }
 
   tag(): string {
-    return this.rarely('=', this.oneOf('red', 'site=a', 'site=b', 'status=deprecated'))
+    return this.rarely(
+      this.oneOf('=', 'site='),
+      this.oneOf('red', 'site=a', 'site=b', 'status=deprecated', 'tenant=a'),
+    )
   }
 
   tags(): string[] {

@@ -42,6 +42,7 @@ import { GroupJudge } from './group-judge.js'
 import { HolderJudge } from './holder-checks.js'
 import { checkHoldings } from './holdings-check.js'
 import { ImpactJudge } from './impact-judge.js'
+import { watchLabels } from './kept-label-judge.js'
 import { LabelJudge } from './label-judge.js'
 import { differenceOf, loadLedger, spaceLines, toJson } from './memory.js'
 import type { Wish } from './mix.js'
@@ -159,6 +160,7 @@ export class Episode {
     const judgeChanges = this.#watchChanges(step)
     const judgeDiscovered = watchDiscovered(this.reads, step)
     const judgeGrants = watchGrants(this.reads, this.#rows, step)
+    const judgeLabels = watchLabels(this.reads, this.#rows, step)
     const judgeEndings = watchEndings(this.ledger, step)
     const judgeChoice = this.references.watch(step)
     const impact = preview !== null && 'impact' in preview.said ? preview.said.impact : undefined
@@ -171,6 +173,7 @@ export class Episode {
     judgeStep()
     judgeChanges()
     judgeGrants()
+    judgeLabels()
     this.endings = judgeEndings()
     judgeDiscovered(outcome)
     judgeChoice(outcome)

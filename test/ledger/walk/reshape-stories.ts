@@ -7,6 +7,7 @@ import {
   type Network,
   networkSize,
   type Scope,
+  ZONES_FOLLOW_VERSION,
 } from '../../../src/ledger/index.js'
 import { merge, resize } from '../reshaping.js'
 import { allocate, network as createNetwork } from '../world.js'
@@ -18,9 +19,17 @@ export function canCarry({ reads }: Draw): boolean {
   return (reads.cluster()?.commandVersion ?? 1) >= CARRY_VERSION
 }
 
-export function carry(draw: Draw, rate = 0.4): Pick<Command<'network.resize'>, 'carry'> {
-  if (!canCarry(draw) || !draw.chance(rate)) return {}
-  return { carry: draw.oneOf(['zones'], ['grants'], ['zones', 'grants'], ['zones', 'grants']) }
+export function carry(
+  draw: Draw,
+  rate = 0.4,
+): Pick<Command<'network.resize'>, 'carry' | 'leavesZones'> {
+  const mayLeave = (draw.reads.cluster()?.commandVersion ?? 1) >= ZONES_FOLLOW_VERSION
+  const leaving = mayLeave && draw.chance(0.3) ? { leavesZones: true } : {}
+  if (!canCarry(draw) || !draw.chance(rate)) return leaving
+  return {
+    ...leaving,
+    carry: draw.oneOf(['zones'], ['grants'], ['zones', 'grants'], ['zones', 'grants']),
+  }
 }
 
 /** Its last scene is the reshaping. */

@@ -7,14 +7,16 @@ import type { ProcessIo } from '../../context.js'
 import { type CarryKind, carriedText, carryKinds } from './network-impact.js'
 
 export function withCarryOption(command: Command): Command {
-  return command.addOption(
-    new Option(
-      '--carry [kinds]',
-      'also update the zones and grants that refer to the old CIDR; give zones or grants to update only one kind',
+  return command
+    .addOption(
+      new Option(
+        '--carry [kinds]',
+        'also update the grants and zones that refer to the old CIDR, or only the given kind; zones follow a network that grows or moves anyway',
+      )
+        .preset(carryKinds.join(','))
+        .argParser(parseKinds),
     )
-      .preset(carryKinds.join(','))
-      .argParser(parseKinds),
-  )
+    .option('--leave-zones', 'update zones only with --carry, even if hosts lose their DNS names')
 }
 
 function parseKinds(text: string, previous: readonly CarryKind[] = []): CarryKind[] {
@@ -26,11 +28,12 @@ function parseKinds(text: string, previous: readonly CarryKind[] = []): CarryKin
   return carryKinds.filter(kind => words.includes(kind))
 }
 
-/** Asks about each kind that can follow. */
+/** Asks about each kind that can follow, but does not by default. */
 export async function askWhatFollows(io: ProcessIo, { carry }: Api.DryRun): Promise<CarryKind[]> {
   const chosen: CarryKind[] = []
   for (const kind of carryKinds) {
     if (!carry || carry[kind].count === 0 || carry[kind].obstacle !== null) continue
+    if (carry[kind].follows) continue
     io.stderr(`The network can take along ${escapeControls(carriedText(carry, kind))}\n`)
     if (await saysYes(io, `Shall the ${kind} follow?`)) chosen.push(kind)
   }

@@ -23,7 +23,11 @@ function newCommand(name: string, description: string): Command {
   return withConfirmOptions(withNetworkArgument(command))
 }
 
-type Options = ConfirmOptions & { readonly vrf?: string; readonly carry?: readonly CarryKind[] }
+type Options = ConfirmOptions & {
+  readonly vrf?: string
+  readonly carry?: readonly CarryKind[]
+  readonly leaveZones?: true
+}
 type Reshaping = ApiRequest & { readonly body: object }
 
 /** Finds the network that the command names. */
@@ -40,7 +44,10 @@ async function begin(command: Command, io: ProcessIo, name: string) {
       null,
     )
   /** Settles what follows, and then asks. @returns the request that was agreed to; null after a dry run */
-  const agreeOn = async <Request extends Reshaping>(plain: Request): Promise<Request | null> => {
+  const agreeOn = async <Request extends Reshaping>(given: Request): Promise<Request | null> => {
+    const plain = options.leaveZones
+      ? { ...given, body: { ...given.body, leave_zones: true } }
+      : given
     const carry = await chooseCarry(command, io, plain)
     const request = carry.length === 0 ? plain : { ...plain, body: { ...plain.body, carry } }
     let shown: Promise<Api.DryRun> | undefined

@@ -114,7 +114,7 @@ function editCommand(io: ProcessIo): Command {
     const findSite = async () => siteOf(await readNetwork(client, id))
     const body = requireChange(await networkFieldsOf(client, options, findSite))
     const { tags } = options
-    // Tenant, site, role and status are stored as tags, and new tags must not drop them.
+    // A cluster whose upgrade is not final would drop the tenant, site, role and status, which are stored as tags.
     const before = tags === undefined ? null : await readNetwork(client, id)
     for (const label of LABELS)
       if (body[label] === undefined && !tags?.some(tag => tag.startsWith(`${label}=`)))

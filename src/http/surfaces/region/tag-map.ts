@@ -1,5 +1,7 @@
 // /ipam represents tags as a key-value map. They are stored as a list of `key` or `key=value`.
+
 import { Type } from '@sinclair/typebox'
+import { isLabelRemoval } from '../../../lib/index.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 
 const TAGS_MAX = 50
@@ -38,6 +40,11 @@ export const responseTagMap = Type.Unsafe<TagMap>(
 
 export function tagListOf(map: TagMap): string[] {
   return Object.entries(map).map(([key, value]) => (value === '' ? key : `${key}=${value}`))
+}
+
+/** In an edit, an empty value removes a label. */
+export function editedTagsOf(map: TagMap): string[] {
+  return tagListOf(map).map(tag => (isLabelRemoval(`${tag}=`) ? `${tag}=` : tag))
 }
 
 export function tagMapOf(tags: readonly string[]): TagMap {

@@ -7,7 +7,7 @@ import type { Refused } from '../decision.js'
 import { changeCustomFields } from './custom-values.js'
 import { type DetailChanges, type Details, NO_DETAILS } from './details.js'
 import { fieldEntityNamed } from './entities.js'
-import { readTags } from './tags.js'
+import { changeTags } from './tags.js'
 
 /**
  * Empty details are null, both in `old` and in the result.
@@ -20,7 +20,7 @@ export function changeDetails(
   entityName = '',
 ): { readonly details: Details | null } | Refused {
   const { title, tags, customFields } = old ?? NO_DETAILS
-  const tagList = readTags(set.tags ?? tags)
+  const tagList = changeTags(context, tags, set.tags)
   if (isFailure(tagList)) return tagList
   const custom = changeCustomFields(
     context,

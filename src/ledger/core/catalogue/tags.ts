@@ -1,5 +1,7 @@
 // Normalizes tags to `key` or `key=value`, with each key at most once.
-import { because } from '../../../lib/index.js'
+import { because, isLabelRemoval, unnamedLabels } from '../../../lib/index.js'
+import { KEPT_LABELS_VERSION } from '../../declarations/command-versions.js'
+import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused } from '../decision.js'
 
 /** The tags in their stored form, whichever form the client used, or a refusal. */
@@ -24,4 +26,41 @@ export function readTags(input: readonly string[]): TagList {
     tags.push(value === '' ? key : text)
   }
   return { tags }
+}
+
+/**
+ * The tags after an edit. The new ones replace the old, but a label stays unless they set it, or remove it as `tenant=`
+ * does. An undo or an import states an object's tags as a whole.
+ */
+export function changeTags(
+  context: CommandContext,
+  old: readonly string[],
+  tags: readonly string[] | undefined,
+): TagList {
+  if (tags === undefined || context.version < KEPT_LABELS_VERSION) return readTags(tags ?? old)
+  if (context.isUndoOrImport) return readTags(tags)
+  // A plain tag such as `site` can also be written as `site=`, so that spelling does not remove it.
+  const named = tags.filter(tag => !isLabelRemoval(tag) || old.includes(keyOfTag(tag)))
+  const wanted = [...named, ...unnamedLabels(old, tags)]
+  // A client that sends the plain tags back unchanged must not reorder the list, which would count as a change.
+  const isUnchanged =
+    wanted.length === old.length &&
+    old.filter(tag => named.includes(tag)).every((tag, index) => tag === named[index]) &&
+    old.every(tag => wanted.includes(tag))
+  return readTags(isUnchanged ? old : wanted)
+}
+
+/** The tags of something that takes the place of an object with the old tags, such as a host in its reservation. */
+export function withFormerLabels(
+  { version }: CommandContext,
+  old: readonly string[],
+  tags: readonly string[],
+): readonly string[] {
+  return version < KEPT_LABELS_VERSION
+    ? tags
+    : [...tags, ...unnamedLabels(old, tags).filter(label => !tags.includes(keyOfTag(label)))]
+}
+
+export function keyOfTag(tag: string): string {
+  return tag.split('=', 1)[0] ?? tag
 }

@@ -11,7 +11,7 @@ import type {
 import type { ChangeAction } from '../../features/kinds.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { childrenIn } from '../../space/networks/network-node.js'
-import { readTags } from '../catalogue/tags.js'
+import { changeTags } from '../catalogue/tags.js'
 import { checkRevision, checkTtl } from '../checks.js'
 import type { CommandContext } from '../command-context.js'
 import type { Command } from '../commands.js'
@@ -84,7 +84,7 @@ export function changeAllocation(
   set: UpdateAllocationCommand['set'],
   { correctsMac, force }: { readonly correctsMac?: true; readonly force?: true } = {},
 ): Decision {
-  const tagList = readTags(set.tags ?? old.tags)
+  const tagList = changeTags(context, old.tags, set.tags)
   if (isFailure(tagList)) return tagList
   const parsed = readFacts(context, set, old.details?.customFields ?? {})
   if (isFailure(parsed)) return parsed

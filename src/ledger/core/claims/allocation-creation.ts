@@ -142,7 +142,7 @@ export function allocateAt(
   const repeated = reuseHolderAllocation(context, node, request)
   if (repeated !== null) return repeated
   const reserved = reservationNamedBy(context, node, request.place)
-  const command = withReservedDetails(request, reserved?.details ?? null)
+  const command = withReservedDetails(context, request, reserved?.details ?? null)
   const refused =
     checkTtl(ttlMs, context.timeMs) ?? (mayBeInReservedRegion ? null : checkMayAllocate(node))
   if (refused !== null) return refused

@@ -2,6 +2,7 @@
 // "Facts" are these attributes as the client supplied them.
 
 import { because, isFailure, type Writable } from '../../../lib/index.js'
+import { KEPT_LABELS_VERSION } from '../../declarations/command-versions.js'
 import type { CustomFields } from '../../declarations/image.js'
 import { parseMac } from '../../space/address/mac-text.js'
 import {
@@ -74,7 +75,7 @@ export function readFacts(
   old: CustomFields | null = null,
 ): { readonly facts: ValidatedFacts } | Refused {
   const { customFields: set, host, mac: macText } = input
-  const refused = checkLines(input)
+  const refused = checkLines(input) ?? checkNatInside(context, set?.nat_inside, old)
   if (refused !== null) return refused
   const custom = set === undefined ? null : changeCustomFields(context, 'ip', old, set)
   if (isFailure(custom)) return custom
@@ -93,6 +94,20 @@ export function readFacts(
   facts.mac = parseMac(macText)
   if (facts.mac !== null) return { facts }
   return invalid('mac_address', macText, because('mac'))
+}
+
+/** Any other value than an allocation's id would end the NAT link. An undo or an import may bring a former value back. */
+function checkNatInside(
+  context: CommandContext,
+  id: CustomFields[string] | null = null,
+  old: CustomFields | null,
+): Refused | null {
+  if (id === null || id === old?.nat_inside || context.version < KEPT_LABELS_VERSION) return null
+  if (context.isUndoOrImport) return null
+  const inside = Number.isSafeInteger(id) ? context.rows.allocation(Number(id)) : null
+  if (inside?.status === 'allocated' && inside.kind === 'address') return null
+  const reason = 'must be the number in the id of an allocated address, such as 8 for alloc-8'
+  return invalid('custom_fields.nat_inside', id, reason)
 }
 
 /** Validates the single-line text attributes, which `singleLineFacts` lists. */

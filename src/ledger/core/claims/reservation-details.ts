@@ -3,7 +3,7 @@ import { isFailure } from '../../../lib/index.js'
 import type { CreateAllocationCommand } from '../../features/allocations/commands.js'
 import type { ReservationChanges } from '../../features/reservations/commands.js'
 import { isSingleAddress } from '../../space/address/range.js'
-import { readTags } from '../catalogue/tags.js'
+import { changeTags, withFormerLabels } from '../catalogue/tags.js'
 import type { CommandContext } from '../command-context.js'
 import type { Refused } from '../decision.js'
 import { servingNode } from '../dhcp/served.js'
@@ -31,7 +31,7 @@ export function changeReservationDetails(
 ): { readonly details: ReservationDetails | null } | Refused {
   const before = old ?? NO_RESERVATION_DETAILS
   const { hostname = before.hostname, description = before.description, tags, ...others } = set
-  const tagList = readTags(tags ?? before.tags)
+  const tagList = changeTags(context, before.tags, tags)
   if (isFailure(tagList)) return tagList
   const parsed = readFacts(context, others, old?.customFields ?? null)
   if (isFailure(parsed)) return parsed
@@ -60,6 +60,7 @@ export function warnIfNotServed(context: CommandContext, reservation: Reservatio
 
 /** Fills in what the request leaves open. */
 export function withReservedDetails<Request extends Described>(
+  context: CommandContext,
   request: Request,
   details: ReservationDetails | null,
 ): Request {
@@ -70,7 +71,10 @@ export function withReservedDetails<Request extends Described>(
     ...request,
     hostname: request.hostname ?? details.hostname,
     description: request.description ?? details.description,
-    tags: request.tags.length > 0 ? request.tags : details.tags,
+    tags:
+      request.tags.length > 0
+        ? withFormerLabels(context, details.tags, request.tags)
+        : details.tags,
     facts: {
       ...facts,
       mac: facts.mac ?? details.mac,

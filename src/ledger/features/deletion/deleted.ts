@@ -20,6 +20,7 @@ import type { Vlan } from '../networks/vlan-links.js'
 import { isGrantCut } from '../teams/grant-returns.js'
 import type { Contents } from './contents.js'
 import { networkFromImage, numberPoolFromImage, rangeFromImage } from './from-images.js'
+import { passedLabelsOf } from './passed-labels.js'
 import { inTreeOrder } from './selection.js'
 
 /** Allocations, reservations and VLANs are given as their rows are now, that is, ended. */
@@ -49,11 +50,12 @@ export function isRestorableDeletion(
   const blocks = changes.filter(
     ({ after }) => after?.allocated_cidr && after.release_reason !== DELETED_WITH_NETWORK,
   )
+  const passed = passedLabelsOf(ids.size > 0 ? changes : [], version)
   const isComplete = changes[0]?.n === 0 && blocks.length < CLAIMS_RELEASED_PER_DELETE_MAX
   return (
     isComplete &&
     ids.size > 0 &&
-    changes.every(change => isGrantCut(change) || isRemoval(change, ids))
+    changes.every(change => isGrantCut(change) || passed.has(change) || isRemoval(change, ids))
   )
 }
 
@@ -75,9 +77,10 @@ export function readDeleted(context: CommandContext, revision: number): Deleted 
   if (!isRestorableDeletion(changes, context.version)) return unknown
   const withAction = (wanted: Change['action']): Removal[] =>
     changes.filter(({ action }) => action === wanted)
+  const passed = passedLabelsOf(changes, context.version)
   const byNetwork = new Map<unknown, Removal[]>()
   for (const change of changes.filter(
-    one => !isGrantCut(one) && one.action !== 'allocation.moved',
+    one => !isGrantCut(one) && !passed.has(one) && one.action !== 'allocation.moved',
   )) {
     const id = change.entity === 'network' ? change.entityId : change.before.network_id
     if (id !== undefined) valueAt(byNetwork, id, []).push(change)

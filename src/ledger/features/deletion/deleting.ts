@@ -11,7 +11,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, done } from '../../core/decision.js'
 import { warnOfReferencesLeft } from '../../core/references/reference-warnings.js'
 import { imageOf } from '../../declarations/record.js'
-import { dropNetwork } from '../networks/networks.js'
+import { dropNetwork, writeKeptLabels } from '../networks/networks.js'
 import { NO_HOLDS } from '../networks/passing-holds.js'
 import { endNumberClaim } from '../numbers/end-number-claim.js'
 import { deleteNumberPool } from '../numbers/number-pools.js'
@@ -25,6 +25,7 @@ export function deleteWithContents(context: CommandContext, command: DeletionCom
   if (isFailure(plan)) return plan
   if (command.force) warnOfEndedLeases(context, plan.networks)
   writeGrantCuts(context, plan.grantCuts)
+  writeKeptLabels(context, plan.labels)
   // A site consists of its networks and VLANs, so the request names them.
   for (const { claim, pool } of plan.vlans.own) endNumberClaim(context, claim, pool, 'named')
   for (const { name } of plan.vlans.pools) {

@@ -14,6 +14,7 @@ import { OTHER_SITE_WARNING_VERSION } from '../../declarations/command-versions.
 import { TRANSACTION_ROWS_MAX } from '../../declarations/limits.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
+import { type KeptLabels, planLabelsAfterDeletion } from '../networks/kept-labels.js'
 import { enclosingBlockStateOf, fieldsMissingFromImage } from '../networks/networks.js'
 import { checkHoldMayEnd } from '../networks/passing-holds.js'
 import type { Vlan } from '../networks/vlan-links.js'
@@ -31,6 +32,7 @@ export type DeletionPlan = Selection & {
   readonly networks: readonly PlannedNetwork[]
   readonly vlans: SiteVlans
   readonly grantCuts: GrantCuts
+  readonly labels: KeptLabels
 }
 
 type ContentKind = Exclude<keyof Contents, 'network'>
@@ -75,11 +77,13 @@ export function planDeletion(
   const vlans = site === null ? NO_VLANS : vlansOfSite(context, site, nodes)
   const grantCuts = planGrantCuts(context, { nodes })
   if (isFailure(grantCuts)) return grantCuts
-  const rowsLeft =
-    TRANSACTION_ROWS_MAX - vlans.own.length - vlans.pools.length - cutChangeCount(grantCuts)
+  const labels = planLabelsAfterDeletion(context, nodes)
+  if (isFailure(labels)) return labels
+  const sideEffectCount = cutChangeCount(grantCuts) + labels.size
+  const rowsLeft = TRANSACTION_ROWS_MAX - vlans.own.length - vlans.pools.length - sideEffectCount
   const networks = readNetworks(context, selection, rowsLeft)
   if (isFailure(networks)) return networks
-  const plan = { ...selection, networks, vlans, grantCuts }
+  const plan = { ...selection, networks, vlans, grantCuts, labels }
   const needsEmpty = command.type === 'site.delete' && !command.withContents
   const isStale = command.ifContents !== null && command.ifContents !== tokenOf(plan)
   const refused =

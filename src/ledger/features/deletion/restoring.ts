@@ -39,6 +39,7 @@ import { grantCutsOf, returnGrants } from '../teams/grant-returns.js'
 import { type Contents, checkManages, ofContents, ofSharedLink, ofVlan } from './contents.js'
 import { changedSince, type Deleted, readDeleted } from './deleted.js'
 import { resumedLease } from './leases.js'
+import { takeLabelsBack } from './passed-labels.js'
 import { planReturn } from './restore-checks.js'
 
 /** Answers like a transaction, with one result for each network. */
@@ -59,6 +60,7 @@ export function undoDeletion(
     return refused === null
   })
   if (refused !== null) return refused
+  takeLabelsBack(context, revision)
   returnGrants(context, grantCutsOf(context, revision))
   if (context.version >= RESTORE_VERSION) recordUndoneDeletion(context, revision)
   const results = deleted.networks.map(

@@ -83,7 +83,7 @@ export function undoNetwork(
   }
   return (
     checkNoClaim(context, node, lastIds) ??
-    deleteNetwork(context, { type: 'network.delete', id, ifRevision })
+    deleteNetwork(context, { type: 'network.delete', id, ifRevision }, true)
   )
 }
 

@@ -1,11 +1,13 @@
 // Tags many regions or hosts: the request is checked once, then each resource succeeds or fails by itself. A `TagWork`
 // says what to do (add, remove or replace which tags), and a `TagItem` names one resource.
-import { because, isFailure } from '../../../lib/index.js'
-import { readTags } from '../../core/catalogue/tags.js'
+
+import { because, isFailure, withLabelRemovals } from '../../../lib/index.js'
+import { keyOfTag, readTags } from '../../core/catalogue/tags.js'
 import { changeAllocation } from '../../core/claims/allocation-changes.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { invalid, type Refused, refuse } from '../../core/decision.js'
 import type { Network } from '../../core/entities.js'
+import { KEPT_LABELS_VERSION } from '../../declarations/command-versions.js'
 import { updateNetwork } from '../networks/networks.js'
 import { findHost } from '../regions/hosts.js'
 import { findRegion } from '../regions/regions.js'
@@ -50,17 +52,18 @@ export function tagResource(context: CommandContext, work: TagWork, id: number):
     const found = findHost(context, id)
     if (isFailure(found)) return NOT_FOUND
     const { allocation } = found
-    return retag(allocation, work, tags => changeAllocation(context, allocation, { tags }))
+    return retag(context, allocation, work, tags => changeAllocation(context, allocation, { tags }))
   }
   const found = findRegion(context, id)
   if (isFailure(found)) return NOT_FOUND
   const { network } = found
   const update = { type: 'network.update', id, ifRevision: null } as const
-  return retag(network, work, tags => updateNetwork(context, { ...update, set: { tags } }))
+  return retag(context, network, work, tags => updateNetwork(context, { ...update, set: { tags } }))
 }
 
 /** @param saveTags is called only if the tags differ. */
 function retag(
+  { version }: CommandContext,
   { tags: before }: Pick<Network, 'tags'>,
   work: TagWork,
   saveTags: (tags: readonly string[]) => void,
@@ -69,21 +72,18 @@ function retag(
   if (work.operation !== 'remove' && after.length > TAGS_MAX) return TOO_MANY_TAGS
   const isSame =
     after.length === before.length && after.every((tag, index) => tag === before[index])
-  if (!isSame) saveTags(after)
+  // The request names the labels that it removes, and `replace` is specified to replace all tags.
+  if (!isSame) saveTags(version < KEPT_LABELS_VERSION ? after : withLabelRemovals(before, after))
   return null
 }
 
 /** An added tag replaces the one with the same key in place, or is appended. */
 function tagsAfter(before: readonly string[], { operation, tags }: TagWork): readonly string[] {
   if (operation === 'replace') return tags
-  const byKey = new Map(before.map(tag => [keyOf(tag), tag]))
+  const byKey = new Map(before.map(tag => [keyOfTag(tag), tag]))
   for (const tag of tags) {
-    if (operation === 'add') byKey.set(keyOf(tag), tag)
-    else byKey.delete(keyOf(tag))
+    if (operation === 'add') byKey.set(keyOfTag(tag), tag)
+    else byKey.delete(keyOfTag(tag))
   }
   return [...byKey.values()]
-}
-
-function keyOf(tag: string): string {
-  return tag.split('=', 1)[0] ?? tag
 }

@@ -11,6 +11,7 @@ import { addressBits } from '../../space/address/family.js'
 import { type Cidr, cidrContains, networkRange, rangeContains } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import { relatedNetworksOf } from '../../space/networks/tree-queries.js'
+import { withMergedFields } from './merged-fields.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
 import { SPLIT_PARTS_MAX } from './reshape-commands.js'
 import { keepingRequests, mergedHolders } from './reshape-holders.js'
@@ -50,13 +51,7 @@ export function prepareResize(
   if (!cidrContains(cidr, network) && !cidrContains(network, cidr))
     return invalid('cidr', command.cidr, `must contain ${formatCidr(network)}, or lie in it`)
   if (cidr.prefixLength === network.prefixLength) return unchanged(context, network)
-  return prepare(
-    context,
-    [node],
-    [{ ...network, ...cidr }],
-    command.carry ?? [],
-    firstNetworkResult,
-  )
+  return prepare(context, [node], [{ ...network, ...cidr }], command, firstNetworkResult)
 }
 
 export function prepareSplit(
@@ -87,7 +82,7 @@ export function prepareSplit(
     // The first part keeps the network's id and holder; 0 marks a new network.
     return { ...(index === 0 ? network : { ...unheld, id: 0 }), ...cidr, subnet: facet }
   })
-  return prepare(context, [node], targets, command.carry ?? [], networks => {
+  return prepare(context, [node], targets, command, networks => {
     const results = networks.map(part => ({ type: 'network', network: part }) as const)
     return answer({ type: 'transaction', results })
   })
@@ -129,8 +124,10 @@ export function prepareMerge(
     null
   const holders = mergedHolders(context, nodes)
   if (isFailure(holders)) return holders
-  const merged = { ...network, ...cidr, ...holders, subnet: facet && { ...facet, gateway } }
-  return prepare(context, inTreeOrder(nodes), [merged], command.carry ?? [], firstNetworkResult)
+  const grown = { ...network, ...cidr, ...holders, subnet: facet && { ...facet, gateway } }
+  const merged = withMergedFields(context, grown, nodes)
+  if (isFailure(merged)) return merged
+  return prepare(context, inTreeOrder(nodes), [merged], command, firstNetworkResult)
 }
 
 export function prepareMove(
@@ -149,14 +146,14 @@ export function prepareMove(
   if (obstacle !== undefined) return overlappingNetworkRefusal(network, obstacle)
   const tree = subtreeOf(node)
   const targets = tree.map(source => ({ ...source.network, vrfId: vrf.id }))
-  return prepare(context, tree, targets, command.carry ?? [], firstNetworkResult)
+  return prepare(context, tree, targets, command, firstNetworkResult)
 }
 
 function prepare(
-  ...[context, sources, targets, carry, answerWith]: Parameters<typeof prepareReshaping>
+  ...[context, sources, targets, asked, answerWith]: Parameters<typeof prepareReshaping>
 ): Prepared | Refused {
   const finish = keepingRequests(context, sources, answerWith)
-  return prepareReshaping(context, sources, targets, carry, finish)
+  return prepareReshaping(context, sources, targets, asked, finish)
 }
 
 function firstNetworkResult(networks: readonly Network[]): Decision {

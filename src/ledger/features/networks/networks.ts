@@ -2,7 +2,7 @@
 // A network can be deleted only if it has no live claims, reservations or ranges.
 
 import { isFailure } from '../../../lib/index.js'
-import { readTags } from '../../core/catalogue/tags.js'
+import { changeTags } from '../../core/catalogue/tags.js'
 import { checkHoldHours, checkRevision } from '../../core/checks.js'
 import { endKept, isKept } from '../../core/claims/import-reservations.js'
 import { DELETED_WITH_NETWORK, endingWithNetwork } from '../../core/claims/network-reservations.js'
@@ -23,6 +23,7 @@ import type { NetworkNode } from '../../space/networks/network-node.js'
 import { planGrantCuts, writeGrantCuts } from '../teams/grant-cuts.js'
 import { type Adoption, adopt, planAdoption } from './adoption.js'
 import { checkChildrenMayRise, checkRootsMayMeet } from './holder-clashes.js'
+import { type KeptLabels, planLabelsAfterDeletion } from './kept-labels.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
 import { type PassingHolds, passHoldsOn, planHolds } from './passing-holds.js'
 /** A validated new network and what it will adopt. */
@@ -103,7 +104,7 @@ export function updateNetwork(
   const { id, set } = command
   const old = context.space.node(id)?.network
   if (old === undefined) return refuse({ code: 'network-not-found', id })
-  const tagList = readTags(set.tags ?? old.tags)
+  const tagList = changeTags(context, old.tags, set.tags)
   if (isFailure(tagList)) return tagList
   const holdHours = set.holdHours ?? old.holdHours
   const refused = checkRevision(command.ifRevision, old.revision) ?? checkHoldHours(holdHours)
@@ -136,16 +137,24 @@ export function saveNetwork(
   return answer({ type: 'network', network })
 }
 
+export function writeKeptLabels(context: CommandContext, kept: KeptLabels): void {
+  for (const [id, tags] of kept)
+    saveNetwork(context, (context.space.node(id) as NetworkNode).network, { tags })
+}
+
+/** @param undoesCreation see `planLabelsAfterDeletion` */
 export function deleteNetwork(
   context: CommandContext,
   command: Command<'network.delete'>,
+  undoesCreation?: boolean,
 ): Decision {
-  return written(prepareEmptyDeletion(context, command))
+  return written(prepareEmptyDeletion(context, command, undoesCreation))
 }
 
 export function prepareEmptyDeletion(
   context: CommandContext,
   command: Command<'network.delete'>,
+  undoesCreation?: boolean,
 ): Prepared | Refused {
   const { id } = command
   const node = context.space.node(id)
@@ -164,8 +173,11 @@ export function prepareEmptyDeletion(
   if (isFailure(cuts)) return cuts
   const holds = holdsLeaving(context, node)
   if (isFailure(holds)) return holds
+  const labels = planLabelsAfterDeletion(context, new Set([node]), undoesCreation)
+  if (isFailure(labels)) return labels
   const write = () => {
     writeGrantCuts(context, cuts)
+    writeKeptLabels(context, labels)
     dropNetwork(context, node, holds)
     return done()
   }
@@ -203,8 +215,9 @@ export function networkInUse(
 
 /**
  * Deletes a network without checking for claims. If it is a pool, history records the pool's deletion first. The caller
- * must also cut the grants (`planGrantCuts`), once for all networks that it deletes. The holds that do not pass on end
- * with the network, and the `expire` command updates their rows later.
+ * must also cut the grants (`planGrantCuts`) and keep inherited labels (`planLabelsAfterDeletion`), once for all networks
+ * that it deletes. The holds that do not pass on end with the network, and the `expire` command updates their rows
+ * later.
  */
 export function dropNetwork(context: CommandContext, node: NetworkNode, holds: PassingHolds): void {
   const { network } = node

@@ -1,6 +1,7 @@
 // Refusals and warnings for resizing, splitting, merging or moving a network. `holder` is what occupies the address in question.
 
 import type { ClaimHolder } from '../../core/outcomes.js'
+import type { LabelKey } from '../../space/networks/tag-forms.js'
 import type { CarriedKind, CarryObstacle } from './carry/zones-and-grants.js'
 
 export type ReshapeRefusal =
@@ -27,6 +28,34 @@ export type ReshapeRefusal =
     }
   /** A served network would grow over `ip`, a client or node of the scope around it. */
   | { readonly code: 'served-by-other'; readonly cidr: string; readonly ip: string }
+  /** `what` is the host, reservation, range or network that would have the label `to` instead of `from`. */
+  | {
+      readonly code: 'label-would-change'
+      readonly what: string
+      readonly key: LabelKey
+      readonly from: string | null
+      readonly to: string | null
+    }
+  /** `what` is the field in which two of the merged networks differ. */
+  | {
+      readonly code: 'merge-conflict'
+      readonly what: string
+      readonly cidr: string
+      readonly other: string
+    }
+  /** `cidr` is the new one of a network that grows. */
+  | {
+      readonly code: 'zones-cannot-follow'
+      readonly cidr: string
+      readonly obstacle: CarryObstacle
+    }
+  /** `name` is that of the first record that the caller may see. `obstacle` keeps the zones from following. */
+  | {
+      readonly code: 'names-would-vanish'
+      readonly count: number
+      readonly name: string | null
+      readonly obstacle: CarryObstacle | null
+    }
   | { readonly code: 'carry-not-permitted'; readonly what: CarriedKind }
   /** `name` is the zone's. */
   | {
@@ -42,22 +71,16 @@ export type ScopeObstacle = 'shrinks' | 'two-scopes' | 'enclosed' | 'router'
 type Listed = { readonly cidr: string; readonly count: number; readonly names: string }
 
 export type ReshapeWarning =
+  /** Only before `ZONES_FOLLOW_VERSION`. */
   | ({ readonly code: 'zones-stay-behind'; readonly obstacle: CarryObstacle | null } & Listed)
   | ({ readonly code: 'grants-stay-behind' } & Listed)
   | ({ readonly code: 'grants-stay-wider' } & Listed)
   | ({ readonly code: 'grants-widened' } & Listed)
   | { readonly code: 'tokens-stay-behind'; readonly cidr: string; readonly count: number }
+  /** Only before `ZONES_FOLLOW_VERSION`, in an undo, or if the command accepts the loss with `leavesZones`. */
   | { readonly code: 'names-vanish'; readonly count: number; readonly name: string }
   | { readonly code: 'clients-learn-mask'; readonly cidr: string; readonly mask: string }
   | { readonly code: 'broadcast-option-stays'; readonly cidr: string }
-  /** Only dry runs give this warning. */
-  | {
-      readonly code: 'inner-networks-lose-site'
-      readonly cidr: string
-      readonly site: string
-      readonly count: number
-      readonly names: string
-    }
   /** `ip` is the first of the hosts. */
   | {
       readonly code: 'other-site-loses-hosts'

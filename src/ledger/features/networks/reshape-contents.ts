@@ -28,6 +28,7 @@ import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.j
 import type { GrantCuts } from '../teams/grant-cuts.js'
 import type { Adoption, NetworkContents } from './adoption.js'
 import type { Carry } from './carry/carry.js'
+import type { KeptLabels } from './kept-labels.js'
 import { claimCountOf, claimsOf, cutAfter, firstClaimOf } from './stretches.js'
 
 /** A network's desired state; `id` is 0 for a new one. */
@@ -55,6 +56,8 @@ export type Reshaping = {
   readonly unpublishedIds: ReadonlySet<number>
   /** The claims whose names stay out of a zone that grows with the network. */
   readonly withheldIds: ReadonlySet<number>
+  /** The inner networks that keep an inherited label. */
+  readonly labels: KeptLabels
 }
 
 export function leavesVrf({ sources, plans }: Reshaping): boolean {

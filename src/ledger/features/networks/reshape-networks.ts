@@ -30,13 +30,16 @@ import { type Adoption, type NetworkContents, planAdoption } from './adoption.js
 import {
   carried,
   carryChangeCount,
+  keepsNames,
   planCarry,
   shiftsOf,
   withoutShrinkingGrants,
 } from './carry/carry.js'
-import type { CarriedKind } from './carry/zones-and-grants.js'
+import type { CarryRequest } from './carry/zones-and-grants.js'
 import { checkChildrenMayRegroup, checkClaimsMayMeet } from './holder-clashes.js'
 import { impactOf } from './impact/impact.js'
+import { checkNoNameVanishes } from './impact/names.js'
+import { planLabelsAfterReshaping } from './kept-labels.js'
 import { effectsOf, type Prepared } from './network-effects.js'
 import { enclosingBlockStateOf } from './networks.js'
 import {
@@ -62,7 +65,7 @@ export function prepareReshaping(
   context: CommandContext,
   sources: readonly NetworkNode[],
   wanted: readonly TargetNetwork[],
-  asked: readonly CarriedKind[] | null,
+  asked: CarryRequest | null,
   answerWith: (networks: readonly Network[]) => Decision,
 ): Prepared | Refused {
   const before = sources.map(({ network }) => network)
@@ -73,11 +76,19 @@ export function prepareReshaping(
   // A reshaped network is no longer the one that its import source lists. The parent of a deleted network stays as it is.
   const targets = placeScope(context, sources, asked === null ? wanted : wanted.map(withoutMarks))
   if (isFailure(targets)) return targets
-  const plans = planTargets(context, sources, targets)
-  if (isFailure(plans)) return plans
+  const placed = planTargets(context, sources, targets)
+  if (isFailure(placed)) return placed
+  const kept = planLabelsAfterReshaping(context, sources, placed)
+  if (isFailure(kept)) return kept
+  // A network that moves gets its labels in the same change.
+  const plans = placed.map(plan => {
+    const tags = kept.get(plan.target.id)
+    return tags === undefined ? plan : { ...plan, target: { ...plan.target, tags } }
+  })
+  const labels = new Map([...kept].filter(([id]) => id !== plans[0]?.target.id))
   const unpublishedIds = decideNames(context, plans)
   if (isFailure(unpublishedIds)) return unpublishedIds
-  const offered = planCarry(context, asked === null ? [] : shiftsOf(before, targets), asked ?? [])
+  const offered = planCarry(context, asked === null ? [] : shiftsOf(before, targets), asked ?? {})
   if (isFailure(offered)) return offered
   const grantCuts = planGrantCuts(context, {
     nodes: sources,
@@ -90,10 +101,14 @@ export function prepareReshaping(
   const grown = carried(carry.zones).filter(zone => zone.before?.vrfId === zone.after.vrfId)
   const withheldIds = checkArrivingNames(context, grown)
   if (isFailure(withheldIds)) return withheldIds
-  const sideEffectCount = carryChangeCount(carry) + cutChangeCount(grantCuts) + withheldIds.size
+  const sideEffectCount =
+    carryChangeCount(carry) + cutChangeCount(grantCuts) + withheldIds.size + labels.size
   const refused = checkRoomInHistory(context, changeCountOf(sources, plans) + sideEffectCount)
   if (refused !== null) return refused
-  const reshaping = { sources, plans, carry, grantCuts, unpublishedIds, withheldIds }
+  const reshaping = { sources, plans, carry, grantCuts, unpublishedIds, withheldIds, labels }
+  const loss =
+    asked !== null && keepsNames(context, asked) && checkNoNameVanishes(context, reshaping)
+  if (loss) return loss
   if (context.version >= CARRY_VERSION) warnOfReshaping(context, reshaping)
   if (asked !== null) warnOfEndedOwnerships(context, reshaping)
   return {

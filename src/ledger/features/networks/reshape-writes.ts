@@ -18,7 +18,7 @@ import { writeGrantCuts } from '../teams/grant-cuts.js'
 import { adopt } from './adoption.js'
 import { writeCarry } from './carry/carry.js'
 import { keepFormerGateway } from './former-gateways.js'
-import { enclosingBlockStateOf } from './networks.js'
+import { enclosingBlockStateOf, writeKeptLabels } from './networks.js'
 import {
   leavesVrf,
   losingGateways,
@@ -30,6 +30,7 @@ import {
 
 export function writeReshaping(context: CommandContext, reshaping: Reshaping): readonly Network[] {
   writeGrantCuts(context, reshaping.grantCuts)
+  writeKeptLabels(context, reshaping.labels)
   const networks = applyPlans(context, reshaping)
   for (const former of losingGateways(reshaping.sources, reshaping.plans))
     keepFormerGateway(context, former, (networks[0] as Network).id)

@@ -2,7 +2,7 @@
 
 import { because, isFailure } from '../../../lib/index.js'
 import { changeCustomFields, checkCustomFields } from '../../core/catalogue/custom-values.js'
-import { readTags } from '../../core/catalogue/tags.js'
+import { changeTags, readTags, withFormerLabels } from '../../core/catalogue/tags.js'
 import { checkHoldHours, checkLine, checkRevision, readAddress } from '../../core/checks.js'
 import {
   addressReservedRefusal,
@@ -78,7 +78,8 @@ export function prepareSubnet(
     if (network.subnet !== null)
       return refuse({ code: 'subnet-exists', id: network.id, cidr: formatCidr(network) })
     const refusal = checkGateway(context, exact, gateway, allUsable)
-    return refusal ?? prepareEdit(context, exact, { ...common, allUsable })
+    const tags = withFormerLabels(context, network.tags, common.tags)
+    return refusal ?? prepareEdit(context, exact, { ...common, tags, allUsable })
   }
   const plan = planSubnet(context, { ...site, cidr: { ...site.cidr, allUsable } }, gateway)
   if (isFailure(plan)) return plan
@@ -116,7 +117,7 @@ export function updateSubnet(context: CommandContext, command: Command<'subnet.u
   const node = context.space.node(id)
   if (node === null) return refuse({ code: 'network-not-found', id })
   const { network } = node
-  const tagList = readTags(set.tags ?? network.tags)
+  const tagList = changeTags(context, network.tags, set.tags)
   if (isFailure(tagList)) return tagList
   const { customFields, ...otherFields } = set
   const { holdHours = network.holdHours, allUsable = network.allUsable } = set

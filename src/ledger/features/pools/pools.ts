@@ -25,6 +25,7 @@ import type { NetworkNode } from '../../space/networks/network-node.js'
 import { poolFigures } from '../../space/networks/usable-space.js'
 import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'
 import { checkChildrenMayRise } from '../networks/holder-clashes.js'
+import { planLabelsAfterDeletion } from '../networks/kept-labels.js'
 import {
   dropNetwork,
   heldReservationCount,
@@ -32,6 +33,7 @@ import {
   makeNetwork,
   networkInUse,
   planNetwork,
+  writeKeptLabels,
 } from '../networks/networks.js'
 import { planGrantCuts, writeGrantCuts } from '../teams/grant-cuts.js'
 
@@ -121,7 +123,10 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
   if (isFailure(cuts)) return cuts
   const holds = holdsLeaving(context, node)
   if (isFailure(holds)) return holds
+  const labels = planLabelsAfterDeletion(context, new Set([node]))
+  if (isFailure(labels)) return labels
   writeGrantCuts(context, cuts)
+  writeKeptLabels(context, labels)
   const { rows, timeMs, revision } = context
   const { id: networkId } = node.network
   const deletion: PendingPoolDeletion = { kind: 'network', networkId, timeMs, revision }

@@ -2,7 +2,7 @@
 
 import { assert, isFailure } from '../../../lib/index.js'
 import { changeCustomFields } from '../../core/catalogue/custom-values.js'
-import { readTags } from '../../core/catalogue/tags.js'
+import { changeTags } from '../../core/catalogue/tags.js'
 import { checkLine, checkRevision, readAddress } from '../../core/checks.js'
 import { endAllocation, liveAllocation } from '../../core/claims/allocation-changes.js'
 import { makeRoomForRange } from '../../core/claims/kept-in-range.js'
@@ -201,7 +201,7 @@ function readDetails(
   const { name = before.name, description = before.description } = set
   const refused = set.name == null ? null : checkLine('name', set.name, NAME_CHARACTERS_MAX)
   if (refused !== null) return refused
-  const tagList = readTags(set.tags ?? before.tags)
+  const tagList = changeTags(context, before.tags, set.tags)
   if (isFailure(tagList)) return tagList
   const custom =
     set.customFields === undefined

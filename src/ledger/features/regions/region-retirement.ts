@@ -15,11 +15,13 @@ import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { hostsIn, nodeAndDescendants } from '../../space/networks/region-figures.js'
 import { checkChildrenMayRise } from '../networks/holder-clashes.js'
+import { planLabelsAfterDeletion } from '../networks/kept-labels.js'
 import {
   dropNetwork,
   heldReservationCount,
   holdsLeaving,
   networkInUse,
+  writeKeptLabels,
 } from '../networks/networks.js'
 import { NO_HOLDS } from '../networks/passing-holds.js'
 import { deleteRange } from '../ranges/ranges.js'
@@ -45,7 +47,10 @@ export function retireRegion(context: CommandContext, command: Command<'region.r
   if (isFailure(cuts)) return cuts
   const holds = cascade ? NO_HOLDS : holdsLeaving(context, node)
   if (isFailure(holds)) return holds
+  const labels = planLabelsAfterDeletion(context, new Set([node]))
+  if (isFailure(labels)) return labels
   writeGrantCuts(context, cuts)
+  writeKeptLabels(context, labels)
   const hosts = hostsOf(context, node)
   for (const host of hosts) {
     const details = reason === null ? host.details : releasedDetails(host.details, reason)

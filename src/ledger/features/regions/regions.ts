@@ -2,7 +2,7 @@
 // country.
 
 import { isFailure } from '../../../lib/index.js'
-import { readTags } from '../../core/catalogue/tags.js'
+import { changeTags, readTags, withFormerLabels } from '../../core/catalogue/tags.js'
 import { checkLine, checkRevision } from '../../core/checks.js'
 import { checkPlainName } from '../../core/claims/region-checks.js'
 import type { Reservation } from '../../core/claims/reservation.js'
@@ -82,7 +82,7 @@ export function makeRegion(context: CommandContext, plan: RegionPlan): Network {
   return replaceNetwork(context, network, {
     ...network,
     description: description ?? network.description,
-    tags: tags.length > 0 ? tags : network.tags,
+    tags: tags.length > 0 ? withFormerLabels(context, network.tags, tags) : network.tags,
     region,
   })
 }
@@ -92,7 +92,7 @@ export function updateRegion(context: CommandContext, command: Command<'region.u
   const found = findRegion(context, command.id)
   if (isFailure(found)) return found
   const { network, region: old } = found
-  const tagList = readTags(set.tags ?? network.tags)
+  const tagList = changeTags(context, network.tags, set.tags)
   if (isFailure(tagList)) return tagList
   const region: RegionFacet = {
     ...old,

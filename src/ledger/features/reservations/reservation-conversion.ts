@@ -47,7 +47,7 @@ export function convertReservation(
   if (refused !== null) return refused
   return 'region' in to
     ? toRegion(context, reservation, to.region)
-    : toHost(context, reservation, withReservedDetails(to.host, reservation.details))
+    : toHost(context, reservation, withReservedDetails(context, to.host, reservation.details))
 }
 
 /** Only a 10.X.Y.0/24 can become a region, and only a single address can become a host. */

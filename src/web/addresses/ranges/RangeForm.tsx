@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import type { Api } from '../../api/types'
+import { withLabelRemovals } from '../../networks/labels'
 import { Field, type FieldReader, Form } from '../../parts/Form'
 import { splitList } from '../../ui/Form'
 import { t } from '../../ui/i18n'
@@ -23,9 +24,10 @@ export function RangeForm({ networkId, range, onClose }: Props): ReactNode {
     tags: stored?.tags.join(', ') ?? '',
   }
   const save = async (read: FieldReader): Promise<void> => {
+    const tags = withLabelRemovals(stored?.tags ?? [], splitList(read('tags')))
     const entries = Object.entries(before)
       .filter(([name, text]) => !stored || read(name) !== text)
-      .map(([name]) => [name, name === 'tags' ? splitList(read(name)) : read(name) || null])
+      .map(([name]) => [name, name === 'tags' ? tags : read(name) || null])
     if (!stored) await createRange(networkId, Object.fromEntries(entries))
     else if (entries.length > 0) await updateRange(stored, Object.fromEntries(entries))
     onClose()

@@ -33,7 +33,9 @@ const people = some('AffectedUser', {
   allocations: count,
 })
 const following = {
-  follows: Type.Boolean({ description: 'Whether `carry` asked for it.' }),
+  follows: Type.Boolean({
+    description: 'Whether it follows, by default or because `carry` asked for it.',
+  }),
   obstacle: Type.Unsafe({ ...stringOrNull, enum: [...carryObstacles, null] }),
 }
 const grant = { id: text, user: stringOrNull, team: stringOrNull, level: levelSchema, cidr: text }

@@ -5,9 +5,12 @@ import { labelSlugOf } from '../../../../ledger/index.js'
 import {
   becauseIt,
   DEFAULT_STATUS,
+  isLabelRemoval,
   networkStatuses,
   tagsAfter,
   tagValue,
+  unnamedLabels,
+  withLabelRemovals,
 } from '../../../../lib/index.js'
 import { prepareTagUses, type Reads } from '../../../../service/index.js'
 import { invalidValueError } from '../../../answer/api-error.js'
@@ -18,8 +21,11 @@ import {
   namesOfTag,
   repeatsDefinedName,
 } from '../../../commands/catalogue-entries.js'
-import { type LabelKey, type Labels, labelKeys } from '../../../commands/dropped-labels.js'
 import { defineRoute } from '../../../route.js'
+
+const labelKeys = ['tenant', 'site', 'role', 'status'] as const
+type LabelKey = (typeof labelKeys)[number]
+type Labels = { readonly [Key in LabelKey]?: string | null }
 
 /** @returns undefined if it is not set, which for the status means active */
 export function labelOf(tags: readonly string[], key: LabelKey, reads: Reads): string | undefined {
@@ -34,8 +40,8 @@ export function hasLabels(body: Labels): boolean {
 }
 
 /**
- * The tags after a request. A client that sends a GET back has each label twice, as a field and as a tag; the one
- * that it changed counts.
+ * The tags to send for a request, including the removals of labels. A client that sends a GET back has each label twice,
+ * as a field and as a tag; the one that it changed counts.
  * @returns undefined if the request sets neither @throws ApiError 400
  */
 export function tagsWithLabels(
@@ -43,14 +49,15 @@ export function tagsWithLabels(
   body: Labels & { readonly tags?: readonly string[] | null },
   reads: Reads,
 ): string[] | undefined {
-  const base = body.tags === undefined ? old : (body.tags ?? [])
+  const listed = body.tags === undefined ? old : (body.tags ?? [])
+  const base = [...listed.filter(tag => !isLabelRemoval(tag)), ...unnamedLabels(old, listed)]
   const values = labelKeys.flatMap(key => {
     const given = body[key]
     if (given === undefined) return []
     const isSame = (tags: readonly string[]) =>
       (given || null) === (labelOf(tags, key, reads) ?? null)
     const [before, tagged] = [tagValue(old, key), tagValue(base, key)]
-    if (isSame(old)) return [[key, tagged ?? before]]
+    if (isSame(old)) return [[key, tagged]]
     if (isSame(base)) return []
     const value = given ? storedValue(key, given, reads) : null
     if (tagged !== null && tagged !== before && tagged !== value)
@@ -59,7 +66,7 @@ export function tagsWithLabels(
   })
   if (values.length === 0 && body.tags === undefined) return undefined
   const { role, ...others } = Object.fromEntries(values)
-  return [...(tagsAfter(base, others, { role }) ?? base)]
+  return withLabelRemovals(old, tagsAfter(base, others, { role }) ?? base)
 }
 
 /**

@@ -6,6 +6,7 @@ import {
   carriedKinds,
   type ReshapeCommand,
   SPLIT_PARTS_MAX,
+  ZONES_FOLLOW_VERSION,
 } from '../../../../ledger/index.js'
 import {
   enumSchemaOf,
@@ -31,7 +32,11 @@ type TargetNetwork = { readonly id: number; readonly ifRevision: number | null }
 
 type Input = {
   readonly query: { readonly dry_run?: boolean }
-  readonly body: { readonly dry_run?: boolean; readonly carry?: readonly CarriedKind[] }
+  readonly body: {
+    readonly dry_run?: boolean
+    readonly carry?: readonly CarriedKind[]
+    readonly leave_zones?: boolean
+  }
 }
 
 const commonFields = {
@@ -40,7 +45,13 @@ const commonFields = {
     Type.Array(enumSchemaOf(carriedKinds), {
       maxItems: carriedKinds.names.length,
       description:
-        'Zones and grants that name the old CIDR follow the network, and missing reverse zones are made. Grants need an admin. If one cannot follow, nothing changes.',
+        'Zones and grants that name the old CIDR follow the network, and missing reverse zones are made. Grants need an admin. If one cannot follow, nothing changes. Zones follow a network that grows or moves even if they are not listed.',
+    }),
+  ),
+  leave_zones: Type.Optional(
+    Type.Boolean({
+      description:
+        'Zones follow only if `carry` lists them, and hosts may lose their DNS names. Without it, such a loss is refused.',
     }),
   ),
 }
@@ -116,7 +127,7 @@ const mergeNetworks = defineRoute({
   id: 'mergeNetworks',
   tag,
   summary: 'Merge networks into one',
-  description: `This network grows to the smallest CIDR that covers them all, and keeps its id and attributes; the others are deleted. ${refusalNote}`,
+  description: `This network grows to the smallest CIDR that covers them all, keeps its id, and takes the attributes that only the others have; those are deleted. Refused if the networks differ in a label or another attribute. ${refusalNote}`,
   permission: 'update',
   scoped: true,
   conditional: true,
@@ -166,7 +177,14 @@ async function submitReshape(
   commandOf: (target: TargetNetwork) => ReshapeCommand,
 ): Promise<Answer> {
   const { carry = [] } = body
-  const command = { ...commandOf(await targetOf(call)), ...(carry.length > 0 && { carry }) }
+  // Until an upgrade is final, zones never follow by default.
+  const version = call.app.service.nodeView.reads.cluster()?.commandVersion ?? 1
+  const leavesZones = body.leave_zones === true && version >= ZONES_FOLLOW_VERSION
+  const command = {
+    ...commandOf(await targetOf(call)),
+    ...(carry.length > 0 && { carry }),
+    ...(leavesZones && { leavesZones }),
+  }
   const write = () => submit(call, command, body)
   if (query.dry_run || body.dry_run) return answerDryRun(call, command, write)
   const { result, headers } = await write()

@@ -24,7 +24,6 @@ import {
 } from '../../../../service/index.js'
 import { requireStepPermissions } from '../../../access/authorize.js'
 import type { Call } from '../../../call.js'
-import { readDroppedLabels } from '../../../commands/dropped-labels.js'
 import { isRepeated } from '../../../commands/holder-fields.js'
 import { expectNetwork, submit, throwWithoutStep } from '../../../commands/submit.js'
 import { requireAddress } from '../addresses/allocation-command.js'
@@ -96,8 +95,7 @@ export async function submitNetworkPatch(
   { id, ifRevision }: { readonly id: number; readonly ifRevision: number | null },
   body: NetworkPatch,
 ): Promise<Written> {
-  const dropped = await readDroppedLabels(call, [{ id, set: body }])
-  const written = await planAndRetry({
+  return planAndRetry({
     retriesMax: ifRevision === null ? RETRIES_MAX : 0,
     plan: async part => {
       const network = needsNetwork(body)
@@ -111,8 +109,6 @@ export async function submitNetworkPatch(
     },
     submit: ({ steps, part }) => submitSteps(call, steps, body, part),
   })
-  call.access.warn(dropped)
-  return written
 }
 
 /** The update, and the steps that name the gateway. @throws ApiError 400, ServiceRefused, GatewayError */

@@ -22,7 +22,6 @@ import { listFreeBlocks } from '../addresses/free-space.js'
 import { findNetwork, findRealNetwork, networkJson, vrfsNamed } from '../addresses/lookups.js'
 import * as schemas from '../schemas.js'
 import { inheritedOf } from '../sites/inherited-labels.js'
-import { lostSiteWarnings } from '../sites/lost-site.js'
 import * as views from '../views.js'
 import { answerDeletion, contentsParameters, deletionOrDryRun } from './deletion.js'
 import { networkAddresses } from './network-addresses.js'
@@ -182,8 +181,6 @@ const deleteNetwork = defineRoute({
     const id = requireId('Network', call.param('id'))
     const target = { id, ifRevision: await ifMatchNetwork(call) }
     const { if_contents: ifContents = null } = query
-    const { reads } = await call.awaitLinearizableRead()
-    call.access.warn(lostSiteWarnings(reads, id))
     if (query.with_contents) {
       if (query.to_parent)
         throw invalidValueError('to_parent', 'true', 'cannot be combined with with_contents')

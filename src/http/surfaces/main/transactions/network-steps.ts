@@ -1,5 +1,7 @@
 // Plans the `create_network` and `update_network` steps of one transaction with the code of the single requests.
+
 import type { Network, StepReference, TransactionStep } from '../../../../ledger/index.js'
+import { isLabelRemoval } from '../../../../lib/index.js'
 import { gatewayHostOf, type Reads, ServiceRefused } from '../../../../service/index.js'
 import { ApiError, invalidValueError } from '../../../answer/api-error.js'
 import { serviceError } from '../../../refusals/service-refusals.js'
@@ -57,7 +59,11 @@ export class NetworkSteps {
     const ifRevision = revision ?? (this.#editedTags.has(id) ? null : network.revision)
     const tags = this.#editedTags.get(id) ?? network.tags
     return withFieldPrefix(prefix, () => {
-      this.#editedTags.set(id, tagsWithLabels(tags, body, this.#reads) ?? tags)
+      const edited = tagsWithLabels(tags, body, this.#reads) ?? tags
+      this.#editedTags.set(
+        id,
+        edited.filter(tag => !isLabelRemoval(tag)),
+      )
       if (body.gateway !== undefined || body.gateway_name !== undefined)
         this.#editedGatewayIds.add(id)
       return patchSteps(this.#reads, { ...network, tags }, ifRevision, body)

@@ -4,10 +4,8 @@ import { permissionOfStep, type Result } from '../../../../ledger/index.js'
 import { expectResult, planAndRetry, Refused } from '../../../../service/index.js'
 import { requireStepPermissions } from '../../../access/authorize.js'
 import type { Call } from '../../../call.js'
-import { readDroppedLabels } from '../../../commands/dropped-labels.js'
 import { isRepeated } from '../../../commands/holder-fields.js'
 import { type CommandResult, expectNetwork } from '../../../commands/submit.js'
-import { requireId } from '../../../request/ids.js'
 import { Block, IpPool } from '../../../resources/ip-pools.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { networkJson } from '../addresses/lookups.js'
@@ -18,10 +16,10 @@ import { Reservation } from '../addresses/reservation-view.js'
 import { recordJson, Zone } from '../dns/zone-views.js'
 import { needsNetwork, RETRIES_MAX, warnOfUnlinkedVlan } from '../networks/network-writes.js'
 import { NumberClaim, NumberPool } from '../pools/number-schemas.js'
-import { ErrorBody, type NetworkPatch } from '../schemas.js'
+import { ErrorBody } from '../schemas.js'
 import * as views from '../views.js'
 import { TransactionPlan } from './transaction-plan.js'
-import { type Step, type StepBody, Transaction, TransactionResult } from './transaction-schemas.js'
+import { type Step, Transaction, TransactionResult } from './transaction-schemas.js'
 import { planSteps } from './transaction-steps.js'
 
 const transact = defineRoute({
@@ -87,7 +85,6 @@ async function submitSteps(
       const plan = new TransactionPlan(planSteps(steps, call.view.reads, call.expiryAfterMs))
       await requireStepPermissions(call, plan.commands)
       await refuseAmbiguousSteps(call, steps)
-      if (part === 0) call.access.warn(await readDroppedLabels(call, mergedByNetwork(patches)))
       return { plan, part }
     },
     submit: async ({ plan, part }) => {
@@ -99,15 +96,6 @@ async function submitSteps(
       }
     },
   })
-}
-
-function mergedByNetwork(patches: readonly StepBody<'update_network'>[]) {
-  const merged = new Map<number, NetworkPatch>()
-  for (const patch of patches) {
-    const id = requireId('Network', patch.id)
-    merged.set(id, { ...merged.get(id), ...patch })
-  }
-  return Array.from(merged, ([id, set]) => ({ id, set }))
 }
 
 /** Renders a step's result the way its standalone endpoint would. */

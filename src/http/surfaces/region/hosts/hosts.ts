@@ -27,7 +27,7 @@ import { type Answer, defineRoute, type Route } from '../../../route.js'
 import { answerWithEtag } from '../answers.js'
 import { findHostInAnyStatus, notFound, requireId } from '../lookup.js'
 import { IPAM_PATH, ipamPaths } from '../paths.js'
-import { tagListOf } from '../tag-map.js'
+import { editedTagsOf } from '../tag-map.js'
 import { type HostInput, hostFacts, newHost } from './host-facts.js'
 import * as schemas from './host-schemas.js'
 import { hostJson, hostSchema, presentHost } from './host-view.js'
@@ -110,7 +110,7 @@ const updateHost = defineRoute({
   tag,
   summary: 'Change a host, or release it',
   description:
-    'Omitted fields are unchanged; `tags` replaces all tags. The status Released releases the host, and must be the only change.',
+    'Omitted fields are unchanged; `tags` replaces all tags but the tenant, site and role, which an empty value removes. The status Released releases the host, and must be the only change.',
   permission: 'update',
   conditional: true,
   body: schemas.HostChange,
@@ -162,7 +162,7 @@ function changesOf(body: HostChange): Command<'host.update'>['set'] {
   return {
     ...(body.hostname === undefined ? {} : { hostname: body.hostname }),
     ...(body.description === undefined ? {} : { description: body.description || null }),
-    ...(body.tags === undefined ? {} : { tags: tagListOf(body.tags) }),
+    ...(body.tags === undefined ? {} : { tags: editedTagsOf(body.tags) }),
     ...hostFacts(body),
   }
 }

@@ -7,12 +7,11 @@ import { ApiError, invalidValueError } from '../../../answer/api-error.js'
 import { jsonWriter } from '../../../answer/json-writer.js'
 import { replayHeaders } from '../../../answer/send.js'
 import type { Call } from '../../../call.js'
-import { readDroppedLabels } from '../../../commands/dropped-labels.js'
 import { type CommandResult, expectNetwork, submit } from '../../../commands/submit.js'
 import { ifMatchRevision } from '../../../request/request-headers.js'
 import { uuidOf } from '../../../request/uuids.js'
 import { type Answer, defineRoute, type Route } from '../../../route.js'
-import { WARNINGS_HEADER, warningsHeader } from '../../../warnings/warnings.js'
+import { WARNINGS_HEADER } from '../../../warnings/warnings.js'
 import { answerWithEtag, etag } from '../answers.js'
 import { addComment, commentsAnswer } from '../comments.js'
 import { ErrorBody } from '../envelope.js'
@@ -21,7 +20,7 @@ import { missingFieldError } from '../missing-field.js'
 import { readPage } from '../pages.js'
 import { IPAM_PATH, ipamPaths } from '../paths.js'
 import { regionTotals } from '../statistics/totals.js'
-import { type TagMap, tagListOf } from '../tag-map.js'
+import { editedTagsOf, type TagMap, tagListOf } from '../tag-map.js'
 import * as schemas from './region-schemas.js'
 import {
   capacityOf,
@@ -230,7 +229,8 @@ const updateRegion = defineRoute({
   id: 'ipamUpdateRegion',
   tag,
   summary: 'Change a region',
-  description: 'Omitted fields are unchanged; `tags` replaces all tags.',
+  description:
+    'Omitted fields are unchanged; `tags` replaces all tags but the tenant, site and role, which an empty value removes.',
   permission: 'update',
   conditional: true,
   body: schemas.RegionChange,
@@ -243,14 +243,11 @@ const updateRegion = defineRoute({
       ...(body.owner === undefined ? {} : { owner: body.owner || null }),
       ...(body.status === undefined ? {} : { status: statusOf(body.status) }),
       ...(body.description === undefined ? {} : { description: body.description || null }),
-      ...(body.tags === undefined ? {} : { tags: tagListOf(body.tags) }),
+      ...(body.tags === undefined ? {} : { tags: editedTagsOf(body.tags) }),
     }
     const id = requireId(call, 'region', call.param('id'))
     const ifRevision = ifMatchRevision(call)
-    // A region's status is not that of its network.
-    const dropped = await readDroppedLabels(call, set.tags ? [{ id, set: { tags: set.tags } }] : [])
     const submitted = await submit(call, { type: 'region.update', id, ifRevision, set }, body)
-    submitted.headers.push(...warningsHeader(dropped))
     return regionAnswer(call, submitted, 200)
   },
 })

@@ -12,12 +12,11 @@ import { because, isFailure, omitUndefined } from '../../../../lib/index.js'
 import { invalidValueError } from '../../../answer/api-error.js'
 import { jsonWriter } from '../../../answer/json-writer.js'
 import type { Call } from '../../../call.js'
-import { readDroppedLabels } from '../../../commands/dropped-labels.js'
 import { type CommandResult, expectNetwork, submit } from '../../../commands/submit.js'
 import { readPage } from '../../../lists/numbered-pages.js'
 import { ifMatchRevision } from '../../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../../route.js'
-import { WARNINGS_HEADER, warningsHeader } from '../../../warnings/warnings.js'
+import { WARNINGS_HEADER } from '../../../warnings/warnings.js'
 import { canonicalOrNull } from '../addresses/address-text.js'
 import { listAnswer } from '../addresses/ips.js'
 import { IpPage, subnetAddressListParams } from '../addresses/ips-schemas.js'
@@ -117,9 +116,7 @@ const updateSubnet = defineRoute({
     // null if the subnet does not exist. The command is still submitted, since it may be an idempotent retry.
     const network = await subnetToChange(call, id)
     if (body.network !== undefined && network !== null) requireSameCidr(network, body.network)
-    const dropped = await readDroppedLabels(call, [{ id, set }])
     const submitted = await submit(call, { type: 'subnet.update', id, ifRevision, set }, body)
-    submitted.headers.push(...warningsHeader(dropped))
     return changedSubnetAnswer(call, submitted, 200)
   },
 })

@@ -9,6 +9,7 @@ import type { CommandContext } from '../../../core/command-context.js'
 import { type Refused, refuse } from '../../../core/decision.js'
 import type { Network } from '../../../core/entities.js'
 import { oncePerCommand } from '../../../core/read-budget.js'
+import { ZONES_FOLLOW_VERSION } from '../../../declarations/command-versions.js'
 import { formatCidr } from '../../../space/address/cidr-text.js'
 import { cidrContains } from '../../../space/address/range.js'
 import { ZoneTable, type ZoneView } from '../../dns/zone-table.js'
@@ -16,7 +17,7 @@ import { storeZone } from '../../dns/zones.js'
 import type { GrantCuts } from '../../teams/grant-cuts.js'
 import { type GrantChange, grantsFollowing, replaceGrant, scopeOfNetwork } from './grants.js'
 import { type ZoneChange, zonesFollowing } from './zones.js'
-import type { CarriedKind, Followers, Shift } from './zones-and-grants.js'
+import type { CarryRequest, Followers, Shift } from './zones-and-grants.js'
 
 /** In one warning or refusal. */
 const NAMED_MAX = 3
@@ -39,13 +40,37 @@ export function shiftsOf(sources: readonly Network[], targets: readonly Network[
     .sort((a, b) => Number(b.from.id === main.id) - Number(a.from.id === main.id))
 }
 
+/** Whether zones follow by default, and no DNS name may be lost. An undo restores the zones in steps of their own. */
+export function keepsNames(context: CommandContext, { leavesZones }: CarryRequest): boolean {
+  return context.version >= ZONES_FOLLOW_VERSION && !leavesZones && !context.isUndo
+}
+
+function isShrinking({ from, to }: Shift): boolean {
+  return from.vrfId === to.vrfId && cidrContains(from, to)
+}
+
 /** Refuses if something was asked to follow and cannot: half a change would cost names or access. */
 export function planCarry(
   context: CommandContext,
   shifts: readonly Shift[],
-  asked: readonly CarriedKind[],
+  request: CarryRequest,
 ): Carry | Refused {
-  const zones = { ...zonesFollowing(context, shifts), follows: asked.includes('zones') }
+  const { carry: asked = [] } = request
+  const followers = zonesFollowing(context, shifts)
+  const [shift] = shifts
+  // A zone that is wider than its shrunken network still covers every host, so it follows only on request.
+  const isExpected =
+    shift !== undefined && keepsNames(context, request) && !shifts.every(isShrinking)
+  const follows = asked.includes('zones') || (isExpected && followers.obstacle === null)
+  const zones = { ...followers, follows }
+  // The hosts of a network that has grown beyond its zone would get no names. A move is judged by the names that it loses.
+  const isGrowing = isExpected && shift.from.vrfId === shift.to.vrfId
+  if (isGrowing && !follows && zones.obstacle !== null)
+    return refuse({
+      code: 'zones-cannot-follow',
+      cidr: formatCidr(shift.to),
+      obstacle: zones.obstacle,
+    })
   const grants = { ...grantsFollowing(context, shifts), follows: asked.includes('grants') }
   if (zones.follows && zones.obstacle !== null) {
     const { obstacle, changes } = zones
@@ -115,12 +140,12 @@ export function warnOfCarry(context: CommandContext, carry: Carry, takesInOthers
     const names = [...new Set(all)]
     return [...names.slice(0, NAMED_MAX), ...(names.length > NAMED_MAX ? ['…'] : [])].join(', ')
   }
-  if (!zones.follows && zones.changes.length > 0) {
+  if (context.version < ZONES_FOLLOW_VERSION && !zones.follows && zones.changes.length > 0) {
     const names = listed(seenZoneChanges(context, carry).map(({ after }) => after.name))
     const { obstacle, changes } = zones
     context.warn({ code: 'zones-stay-behind', cidr, count: changes.length, names, obstacle })
   }
-  const shrinks = shift.from.vrfId === shift.to.vrfId && cidrContains(shift.from, shift.to)
+  const shrinks = isShrinking(shift)
   if (grants.changes.length > 0) {
     const { identities } = context
     const holderOf = ({ teamId, userId }: Grant) =>

@@ -5,6 +5,12 @@ import type { carriedKinds } from '../../../declarations/names.js'
 
 export type CarriedKind = NameOf<typeof carriedKinds>
 
+/** The fields in which a command says what follows its network. */
+export type CarryRequest = {
+  readonly carry?: readonly CarriedKind[]
+  readonly leavesZones?: boolean
+}
+
 /** A network's place before and after the command. The network that the command names comes first. */
 export type Shift = { readonly from: Network; readonly to: Network }
 

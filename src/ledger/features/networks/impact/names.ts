@@ -1,7 +1,9 @@
 // The DNS records that allocations begin or cease to publish, when their network moves or its zones follow it.
+
 import { sees } from '../../../core/access/touch.js'
 import { placeOf } from '../../../core/access/touch-targets.js'
 import type { CommandContext } from '../../../core/command-context.js'
+import { type Refused, refuse } from '../../../core/decision.js'
 import { clientsDisplacedBy } from '../../../core/dns/lease-names.js'
 import { missingFrom, type PublishedRecord, recordsOf } from '../../../core/dns/published.js'
 import type { Allocation } from '../../../core/entities.js'
@@ -43,6 +45,13 @@ export function nameChanges(
     vanish: someOf(vanish, vanish.length + hiddenCount),
     isComplete: pairs.length < READS_MAX,
   }
+}
+
+export function checkNoNameVanishes(context: CommandContext, reshaping: Reshaping): Refused | null {
+  const { count, first } = nameChanges(context, reshaping).vanish
+  if (count === 0) return null
+  const { obstacle } = reshaping.carry.zones
+  return refuse({ code: 'names-would-vanish', count, name: first[0]?.name ?? null, obstacle })
 }
 
 function pairsOf(context: CommandContext, reshaping: Reshaping, zones: ZoneView): Pair[] {
