@@ -50,7 +50,7 @@ const SHARED_PAGES = [
   'addresses/10.0.6.20/history',
   'addresses/10.0.6.2/related',
   'host-history?q=site000-vm-7',
-  'export?format=list&site=site000',
+  'export?format=list&site=site000&vrf=default',
   'export?format=csv&site=site000',
   'export?format=csv&network=10.0.0.0/18',
   'export?format=zone&domain=site000.corp.example',
@@ -119,7 +119,7 @@ const SHARED_LISTS = [
   'zones',
   'export?format=list&tags=jump',
   'export?format=list&tags=web',
-  'export?format=list&entries=network&role=voice',
+  'export?format=list&entries=network&role=voice&vrf=default',
   'allocations?role=servers',
 ]
 const NEW_LISTS = ['sites']

@@ -32,6 +32,16 @@ const bareParent = ask('POST networks', {
 })
 
 /**
+ * An address list is refused if a hidden parent has hosts in the scope, so that much is known about them. The bare
+ * world therefore has such a host too, but with another address, name and tenant.
+ */
+const bareHost = ask('POST allocations', {
+  network_id: 'net-{it}',
+  ip: '10.1.98.7',
+  tags: ['tenant=plain-corp'],
+})
+
+/**
  * A referenced address is chosen last for every caller, so that much is known about a hidden reference. The bare world
  * therefore refers to the same address, but from another network and in another role.
  */
@@ -216,6 +226,7 @@ const reads: readonly string[] = [
     'networks?inherited=true&$',
     'addresses?$',
     'export?format=list&entries=address,network&$',
+    'export?format=list&entries=address,network&vrf=default&network=10.1.0.0/21&$',
     '/api/ipam/prefixes/?$',
     '/api/virtualization/virtual-machines/?$',
   ),
@@ -392,7 +403,7 @@ function difference(bare: string, crowded: string): string {
 async function compare(t: Test, signIn: (world: AccessWorld) => Promise<string>): Promise<void> {
   const bare = await AccessWorld.open(t, ['blue'])
   const crowded = await AccessWorld.open(t, ['blue', 'red'])
-  for (const request of [bareParent, ...bareReference]) await bare.make('it', request)
+  for (const request of [bareParent, bareHost, ...bareReference]) await bare.make('it', request)
   for (const request of hidden) await crowded.make('it', request)
   const leaseIn = (world: AccessWorld, side: 'blue' | 'red', ip: string) =>
     lease(world.office.harness.gateway, Number(world.lookUp('network', side)), ip, 'web-pc')
