@@ -129,7 +129,7 @@ export class PlanView extends NextFreeView {
     filter: NetworkFilter,
     { inherited = false, among }: MatchOptions = {},
   ): readonly Network[] {
-    const own = NetworkSearch.of(this.#filterContext(), filter)
+    const own = NetworkSearch.of(this.#context(null, 0, 0, COMMAND_VERSION), filter)
     if (isFailure(own)) return []
     const search = (inherited ? own.withInherited(ALL_SHOWN) : null) ?? own
     const indexed = search.candidates(among?.length ?? Number.POSITIVE_INFINITY)
@@ -145,7 +145,7 @@ export class PlanView extends NextFreeView {
 
   /** @param text a slug or a name */
   wantedLabel(key: LabelKey, text: string): WantedLabel {
-    const context = this.#filterContext()
+    const context = this.#context(null, 0, 0, COMMAND_VERSION)
     return wantedLabel(context, key, text, tag => context.tagUses.count(tag) > 0)
   }
 
@@ -377,19 +377,10 @@ export class PlanView extends NextFreeView {
     return replayFor(this.#context(principal, revision), key)
   }
 
-  /** A list is not replicated, so its filters are exact even before an upgrade is finished. */
-  #filterContext(): CommandContext {
-    return this.#context(null, 0, 0, COMMAND_VERSION)
-  }
-
-  /** The origin matters only to what is written. */
-  #context(
-    principal: Principal | null = null,
-    revision = 0,
-    nowMs = 0,
-    version = this.state().cluster?.commandVersion ?? 1,
-  ): CommandContext {
+  /** The origin matters only to what is written. Filters pass the newest version, so that lists are always exact. */
+  #context(principal: Principal | null = null, revision = 0, nowMs = 0, rules?: number) {
     const state = this.state()
+    const version = rules ?? state.cluster?.commandVersion ?? 1
     const context = new CommandContext(
       this.rows,
       state,
