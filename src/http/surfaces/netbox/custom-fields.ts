@@ -36,6 +36,7 @@ import { objectRoutes } from './object-routes.js'
 const NOUN = 'Custom field'
 const NAME_CHARACTERS_MAX = 50
 const DEFAULT_WEIGHT = 100
+const DEFAULT_SEARCH_WEIGHT = 1000
 const REGEX_CHARACTERS_MAX = 500
 
 /** The NetBox object types that support custom field definitions here. */
@@ -95,6 +96,10 @@ const storedFields = {
   validation_minimum: null,
   validation_maximum: null,
   validation_regex: '',
+  ui_visible: 'always',
+  ui_editable: 'yes',
+  search_weight: DEFAULT_SEARCH_WEIGHT,
+  is_cloneable: false,
   /** Marks a definition for an object type that was added later, so that the field keeps its id. */
   is_added: null,
 }
@@ -126,6 +131,11 @@ const fields = {
   validation_minimum: decimal(Number.MAX_SAFE_INTEGER),
   validation_maximum: decimal(Number.MAX_SAFE_INTEGER),
   validation_regex: text(REGEX_CHARACTERS_MAX),
+  /** These four settings are for NetBox's own pages. They have no effect here, but clients compare them. */
+  ui_visible: choice(['always', 'if-set', 'hidden']),
+  ui_editable: choice(['yes', 'no', 'hidden']),
+  search_weight: wholeNumber({}),
+  is_cloneable: flag(),
   validation_schema: refusedField(Type.Null(), 'JSON fields are not kept here.'),
   unique: refusedField(Type.Boolean(), 'Unique values are not enforced here.'),
   /** The options of a select field. */
@@ -183,6 +193,8 @@ export const customFieldKind = defineKind({
     return {
       ...settings,
       filter_logic: presentChoice(String(settings.filter_logic)),
+      ui_visible: presentChoice(String(settings.ui_visible)),
+      ui_editable: presentChoice(String(settings.ui_editable)),
       validation_schema: null,
       unique: false,
       object_types: objectTypeNames,

@@ -28,7 +28,10 @@ export function changedDetails(
 ): DetailChanges {
   const { custom_fields: userFields, comments, role, rir } = input
   const values = storedFieldChanges(input, storedFields)
-  const customFields = mergeBuiltInFields(userFields, { comments, ...values })
+  const merged = mergeBuiltInFields(userFields, { comments, ...values })
+  // A value that equals its field's default is already null, so a remaining `false` is a value to store.
+  const falseValues = Object.entries(values).filter(([, value]) => value === false)
+  const customFields = merged && { ...merged, ...Object.fromEntries(falseValues) }
   // Status, tenant, site, role and RIR are stored as tags, such as `tenant=acme`.
   const tags = tagsAfter(old?.tags ?? [], input, { role, rir })
   return {

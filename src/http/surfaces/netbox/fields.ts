@@ -151,6 +151,7 @@ const labels: ReadonlyMap<string, string> = new Map([
   ['longtext', 'Text (long)'],
   ['boolean', 'Boolean (true/false)'],
   ['select', 'Selection'],
+  ['if-set', 'If set'],
 ])
 
 /** The display label of a choice: "DHCP" for `dhcp`, "Reserved" for `reserved`. */
