@@ -76,6 +76,7 @@ export function networkEntry(
     vlan_pool: vlan?.pool.name,
     holders: nonEmpty(holdersOf(network)),
     dhcp_settings: nonEmpty(scope && fieldsOfScope(scope, ranges)),
+    aggregate: network.aggregate,
     [OBJECT_ID]: network.id,
   }
 }
@@ -97,7 +98,7 @@ export function rangeEntry(vrf: string, network: string | undefined, range: Rang
     name: nonEmpty(range.name),
     description: nonEmpty(range.description),
     tags: nonEmpty(range.tags),
-    custom_fields: nonEmpty(range.customFields),
+    custom_fields: nonEmpty(withKeptMask(range.customFields, range.keptMask)),
     outside: network === undefined || undefined,
     [OBJECT_ID]: range.id,
   }
@@ -167,7 +168,12 @@ export function claimEntry(
     description: nonEmpty(allocation.description),
     tags: nonEmpty(allocation.tags),
     custom_fields: nonEmpty(
-      natInsideId(allocation) === null ? details?.customFields : withoutNat(details?.customFields),
+      withKeptMask(
+        natInsideId(allocation) === null
+          ? details?.customFields
+          : withoutNat(details?.customFields),
+        details?.keptMask,
+      ),
     ),
     outside: network === undefined || undefined,
     holders: nonEmpty(holdersOf(allocation)),
@@ -181,6 +187,14 @@ export function claimEntry(
     ttl_capped: (isSingle && isTtlCapped) || undefined,
     [OBJECT_ID]: allocation.id,
   }
+}
+
+/** An import stores a kept mask as one that a client has set, so NetBox clients see the same afterwards. */
+function withKeptMask(
+  fields: CustomFields | undefined,
+  keptMask: number | undefined,
+): CustomFields | undefined {
+  return keptMask === undefined ? fields : { ...fields, mask_length: keptMask }
 }
 
 export type NatInside = { readonly vrf: string; readonly ip: string }

@@ -45,6 +45,8 @@ export const fieldsByEntryKind = {
     'holders',
     /** Of its DHCP scope. */
     'dhcp_settings',
+    /** The description, tags and custom fields of the NetBox aggregate with its CIDR, as JSON text. */
+    'aggregate',
   ],
   /** Extra data for a network that is a region: a 10.X.Y.0/24, where X identifies the country. */
   region: ['vrf', 'network', 'name', 'owner', 'status'],
@@ -196,6 +198,7 @@ const columnOrder: readonly EntryField[] = [
   'ns_ttl',
   'strings',
   'ttl_capped',
+  'aggregate',
 ]
 
 /** The columns that no release before 1.3.0 wrote or read. */

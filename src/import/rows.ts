@@ -106,6 +106,8 @@ export type NetworkItem = {
   readonly vlanId: number | null
   readonly vlan?: VlanReference
   readonly allUsable?: true
+  /** In the form of `aggregateText`. */
+  readonly aggregate?: string
   readonly location: string | null
   /** How long a released address is held before reuse. */
   readonly holdHours?: number | null

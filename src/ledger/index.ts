@@ -12,6 +12,15 @@ export { type Allowance, highestLevel, Rights, type Visible } from './core/acces
 export { isSignedInAdmin, rightsOfPrincipal } from './core/access/token-limits.js'
 export * from './core/allocation-facts.js'
 export {
+  type AggregateFields,
+  aggregateOf,
+  aggregateText,
+  hasOnlyAggregate,
+  isAggregate,
+  NO_AGGREGATE_FIELDS,
+  parseAggregate,
+} from './core/catalogue/aggregate-fields.js'
+export {
   isDate,
   missingRequiredFields,
   VALUE_CHARACTERS_MAX,
@@ -41,6 +50,7 @@ export {
   keptSpanText,
   splitKept,
 } from './core/claims/kept-in-range.js'
+export { ownMaskOf } from './core/claims/kept-masks.js'
 export { DELETED_WITH_NETWORK } from './core/claims/network-reservations.js'
 export * from './core/claims/range.js'
 export * from './core/claims/reservation.js'

@@ -32,9 +32,10 @@ const tables: Fates = {
 const common: Fates = {
   ids: 'id revision block_id uid strategy_revision',
   origins:
-    'created_ms updated_ms allocated_ms creator_id created_by created_by_name allocated_by named_by',
+    'created_ms updated_ms allocated_ms creator_id created_by created_by_name allocated_by named_by scope_site',
   parts: 'details',
   vrf: 'vrf_id',
+  custom_fields: 'kept_mask',
   network: 'network_id',
   expires_at: 'expires_ms',
   sources: 'source_id missing_since_ms is_cloud',

@@ -1,5 +1,6 @@
 // What a network takes over from its parent when it is created or grows. Part of the slow reference model that the ledger
 // is compared with. A claim is an allocation that is live or on hold.
+import { isDeepStrictEqual } from 'node:util'
 import {
   type Allocation,
   formatAddress,
@@ -15,6 +16,7 @@ import {
 } from '../../src/ledger/index.js'
 import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
+import { noDetails } from './model-details.js'
 import { inTheWay, rangeInTheWay } from './model-holders.js'
 import { AS_GATEWAY, giveWay, isKept } from './model-kept.js'
 import { refuse } from './model-refused.js'
@@ -88,21 +90,46 @@ export function fitsIn(cidr: HostCidr, reservation: Reservation): boolean {
   return reservation.prefixLength > cidr.prefixLength && contains(networkRange(cidr), range)
 }
 
-/** Puts it all into the network. What is there already stays as it is. */
-export function adopt(model: ModelClaims, network: Network, adopted: Adopted): void {
+/**
+ * Puts it all into the network. What is there already stays as it is.
+ * @param keepsMasks false if the contents' own network is resized, split, merged or moved
+ * @param before the networks from which the contents come
+ */
+export function adopt(
+  model: ModelClaims,
+  network: Network,
+  adopted: Adopted,
+  keepsMasks = true,
+  before: readonly Network[] = model.space.networks,
+): void {
+  const masked = <Fields extends { readonly keptMask?: number }>(
+    fields: Fields,
+    fromId: number,
+  ) => {
+    const from = before.find(({ id, isOutside }) => id === fromId && !isOutside)
+    const { keptMask = (from ?? network).prefixLength, ...others } = fields
+    if (!keepsMasks) return fields
+    return { ...others, ...(keptMask !== network.prefixLength && { keptMask }) } as Fields
+  }
   const { timeMs: updatedMs, revision } = model.now
   const place = { networkId: network.id, vrfId: network.vrfId }
   const isElsewhere = ({ networkId, vrfId }: Allocation | Reservation | Range) =>
     networkId !== place.networkId || vrfId !== place.vrfId
   giveWay(model, adopted.displaced)
-  for (const claim of adopted.claims.filter(isElsewhere))
-    model.put({ ...claim, ...place, revision })
+  for (const claim of adopted.claims.filter(isElsewhere)) {
+    const old = claim.details ?? noDetails(null)
+    const hasMask = claim.status === 'allocated' && claim.kind !== 'block'
+    const after = hasMask ? masked(old, claim.networkId) : old
+    const changed = isDeepStrictEqual(after, noDetails(null)) ? null : after
+    const details = after.keptMask === old.keptMask ? claim.details : changed
+    model.put({ ...claim, ...place, details, revision })
+  }
   for (const one of adopted.reservations.filter(isElsewhere)) {
     if (isKept(one) && one.first === network.subnet?.gateway) giveWay(model, [one], AS_GATEWAY)
     else model.putReservation({ ...one, ...place, revision })
   }
   for (const one of adopted.ranges.filter(isElsewhere))
-    model.putRange({ ...one, ...place, revision })
+    model.putRange({ ...masked(one, one.networkId), ...place, revision })
   const { gatewayFrom: parent } = adopted
   if (!parent?.subnet) return
   const subnet = { ...parent.subnet, gateway: null }

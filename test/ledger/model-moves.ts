@@ -55,7 +55,7 @@ export function moved(claims: ModelClaims, command: Command<'allocation.move'>):
   claims.put({ ...old, details: { ...details, movedTo: pointerTo(made) } })
   claims.release(release(old.id), true)
   claims.warnings.push(...ofArrival)
-  const { promises: _, promisesAtMs: __, ...kept } = details
+  const { promises: _, promisesAtMs: __, keptMask: ___, ...kept } = details
   const { promises, promisesAtMs = 0 } = made.details ?? {}
   for (const name of old.holders ?? [])
     space.requests = space.requests.with(made, name, requests.of(old, name))

@@ -68,7 +68,9 @@ export class ModelRanges {
     this.checkPlace(network, run, null)
     claims.end(run, 'released', 0)
     const { id, first, last, hostname: name, description, tags, allocatedMs: createdMs } = run
-    return this.put(network, { id, first, last, name, description, tags, createdMs })
+    const keptMask = run.details?.keptMask
+    const mask = keptMask === undefined ? {} : { keptMask }
+    return this.put(network, { id, first, last, name, description, tags, createdMs, ...mask })
   }
 
   private put(

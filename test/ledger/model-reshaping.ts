@@ -228,7 +228,7 @@ export class ModelReshaping {
     space.networks = [...labelled.slice(targets.length), ...networks].sort((a, b) => a.id - b.id)
     const results = networks.map((network, at): Result => {
       adopt(this.claims, network, adoptions[at] as Adopted)
-      adopt(this.claims, network, { ...NOTHING, ...contents[at] })
+      adopt(this.claims, network, { ...NOTHING, ...contents[at] }, heir !== undefined, sources)
       return { type: 'network', network }
     })
     for (const former of ungated) keepFormerGateway(this.claims, former, networks[0] as Network)

@@ -37,6 +37,7 @@ import { lostNames } from './golden-chapters/lost-names.js'
 import { movedSites, moves, natUndo, settingsLeft } from './golden-chapters/moves.js'
 import { nameOwners } from './golden-chapters/name-owners.js'
 import { nameSources } from './golden-chapters/name-sources.js'
+import { netboxFields } from './golden-chapters/netbox-fields.js'
 import { nonVoters } from './golden-chapters/non-voters.js'
 import { optionTexts } from './golden-chapters/option-texts.js'
 import { poolContents } from './golden-chapters/pool-contents.js'
@@ -149,6 +150,7 @@ function record(): readonly ApplyEntry[] {
   holderRequests(script)
   unusedChoice(script)
   keptLabels(script)
+  netboxFields(script)
   return script.entries
 }
 

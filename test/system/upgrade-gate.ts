@@ -5,6 +5,7 @@ import { forcedChanges } from './upgrade-endings.js'
 import { holderRequests } from './upgrade-holders.js'
 import { keptLabels } from './upgrade-labels.js'
 import { loginTokens } from './upgrade-login-tokens.js'
+import { omittedSite } from './upgrade-netbox.js'
 import type { Site } from './upgrade-plan.js'
 import { poolDeletions } from './upgrade-pool-deletion.js'
 
@@ -32,6 +33,7 @@ export const NEW_WRITES: readonly ((site: Site) => Promise<NewWrite[]>)[] = [
   loginTokens,
   poolDeletions,
   keptLabels,
+  omittedSite,
   site => holderRequests(site, WAITING),
   async () => forcedChanges(WAITING),
 ]

@@ -3,12 +3,14 @@
 import { type EntryField, hostDetailNames } from '../../export/index.js'
 import {
   addressBits,
+  aggregateText,
   checkHolder,
   definedEntities,
   fieldTypes,
   HOLDERS_MAX,
   isLeaseHolder,
   isOldVlanLink,
+  parseAggregate,
   regionStatuses,
   strategies,
 } from '../../ledger/index.js'
@@ -57,6 +59,7 @@ export function itemOf(entry: string, get: FieldGetter): Item {
         ...(isOldVlanLink(vlan, vlanId) && { customFields }),
         ...(pool !== null && { vlan: { pool, name: null } }),
         ...(flagIn(get, 'all_usable') && { allUsable: true }),
+        ...aggregateIn(get),
         gateway: gateway === null ? null : addressIn(gateway),
         vlanId,
         holdHours: numberIn(get, 'hold_hours'),
@@ -185,6 +188,16 @@ function endsIn(get: FieldGetter): { readonly first: string; readonly last: stri
   const [from, to] = [addressFrom(first), addressFrom(last)]
   if (from.family === to.family && from.value <= to.value) return { first, last }
   throw new InvalidValue(uncoded(`${last} does not come after ${first}`))
+}
+
+function aggregateIn(get: FieldGetter): { readonly aggregate?: string } {
+  const text = get('aggregate')
+  if (text === null) return {}
+  const fields = parseAggregate(text)
+  if (fields !== null) return { aggregate: aggregateText(fields) }
+  throw new InvalidValue(
+    uncoded('aggregate must be a JSON object with description, tags and custom_fields'),
+  )
 }
 
 function hostDetailsIn(get: FieldGetter): Pick<AddressItem, 'hostDetails'> {

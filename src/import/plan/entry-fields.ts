@@ -100,6 +100,7 @@ const network: FieldTable<
     custom_fields,
     holders,
     dhcp_settings: { from: 'dhcpSettings', form: 'fields', fixed: SERVED },
+    aggregate: edit('aggregate'),
   },
 }
 

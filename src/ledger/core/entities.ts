@@ -133,6 +133,10 @@ export const Network = record({
   /** Absent unless the network has a DHCP scope, on or off. Read it with `dhcpOf`. */
   dhcp: optional(dhcpFacet),
   ...sourceMarks,
+  /** The fields of the NetBox aggregate with this CIDR, as JSON, if they are kept apart. Read it with `aggregateOf`. */
+  aggregate: optional(text),
+  /** The site that a NetBox client last set as the scope. Such a client removes the scope by omitting it. */
+  scopeSite: optional(text),
 })
 export type Network = RecordOf<typeof Network> & {
   /** Set on the hidden network that holds a VRF's addresses outside every network. Its CIDR is 0.0.0.0/0 or ::/0. */
@@ -201,6 +205,8 @@ export const AllocationDetails = record({
   nameFrom: optional(notInHistory(oneOf(nameSources))),
   /** Who chose its host name, if that was not its creator: see `nameAuthorOf`. */
   namedBy: optional(number),
+  /** The prefix length of the network that it was in before an inner one was added or deleted: see `ownMaskOf`. */
+  keptMask: optional(count),
 })
 export type AllocationDetails = RecordOf<typeof AllocationDetails>
 

@@ -20,6 +20,7 @@ import { webhooks0018 } from './0018-webhooks.js'
 import { formerGateways0019Reverse } from './0019-former-gateways.js'
 import { holderRequests0019, holderRequests0019Reverse } from './0019-holder-requests.js'
 import { loginTokens0019, loginTokens0019Reverse } from './0019-login-tokens.js'
+import { netboxFields0019, netboxFields0019Reverse } from './0019-netbox-fields.js'
 import type { Reverse } from './reverse.js'
 import { tables0001 } from './up-to-14/0001-tables.js'
 import { rowCounts0002 } from './up-to-14/0002-row-counts.js'
@@ -64,7 +65,7 @@ const steps: readonly string[] = [
   `${troubles0016}${recordData0016}${keys0016}${leases0016}${otherMacs0016}${hostServers0016}`,
   zoneKeys0017,
   `${siteChanges0018}${webhooks0018}${sources0018}`,
-  `${loginTokens0019}${holderRequests0019}`,
+  `${loginTokens0019}${holderRequests0019}${netboxFields0019}`,
 ]
 
 export const SCHEMA_VERSION = steps.length
@@ -74,7 +75,12 @@ export const SCHEMA_VERSION = steps.length
  * Every new schema needs an entry.
  */
 const reverses: Readonly<Record<number, readonly Reverse[]>> = {
-  19: [holderRequests0019Reverse, formerGateways0019Reverse, loginTokens0019Reverse],
+  19: [
+    netboxFields0019Reverse,
+    holderRequests0019Reverse,
+    formerGateways0019Reverse,
+    loginTokens0019Reverse,
+  ],
 }
 
 /**

@@ -1,5 +1,7 @@
 // Valid values that somebody might type into each field. A field that is missing here does not compile.
+
 import type { EntryField } from '../../../src/export/entry.js'
+import { aggregateText } from '../../../src/ledger/index.js'
 import type { Fields, Json } from './test-node.js'
 import { awkwardTexts } from './top-up.js'
 
@@ -47,6 +49,10 @@ export const otherValues: { readonly [Field in EntryField]: Values } = {
     { dhcp_dns_servers: '' },
     { dhcp_boot_file: 'edited.0' },
   ),
+  aggregate: (_, { entry }) =>
+    entry.tags?.some((tag: string) => tag.startsWith('rir='))
+      ? [aggregateText({ description: 'edited', tags: [], customFields: { rack: 9 } })]
+      : [],
   other_macs: listWith('02:00:00:00:0e:02'),
   holders: listWith('edited/1'),
   all_usable: flag,

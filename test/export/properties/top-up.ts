@@ -73,6 +73,7 @@ async function addNetboxObjects({ send, pick }: Client): Promise<void> {
   await create('ipam/asn-ranges', { name: 'Edge', slug: 'edge', rir, start: 64900, end: 64910 })
   await create('ipam/asns', { asn: pick(64901, 4200000001), rir, ...common })
   await create('ipam/aggregates', { prefix: '172.28.0.0/16', rir, date_added: '2020-02-02' })
+  await create('ipam/prefixes', { prefix: '172.28.0.0/16', description: 'Also an aggregate' })
   await create('ipam/prefixes', {
     prefix: '172.28.1.0/24',
     vrf,

@@ -20,7 +20,8 @@ t.test(
       prefix: '172.16.0.0/12',
       rir: rir.id,
     })
-    t.match(fromPrefix, { id: 2, description: 'Labs' })
+    t.match(fromPrefix, { id: 2 })
+    t.equal(fromPrefix.description, '')
     t.match(await ask('GET', `ipam/aggregates/?rir_id=${rir.id}`), { json: { count: 2 } })
     t.equal((await ask('DELETE', 'ipam/aggregates/2/')).status, 204)
     t.equal((await ask('GET', 'ipam/aggregates/2/')).status, 404)

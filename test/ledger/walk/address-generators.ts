@@ -18,8 +18,10 @@ import {
   customFieldChanges,
   details,
   facts,
+  hasNetboxFields,
   holdHours,
   labels,
+  netboxFields,
   newerNetworkFields,
   regionFacts,
   reservationDetails,
@@ -72,6 +74,7 @@ export const addressGenerators = {
   'network.delete': draw => ({
     ...draw.target(draw.networks()),
     ...(canCarry(draw) && draw.some({ toParent: true })),
+    ...(hasNetboxFields(draw) && draw.some({ keepsAggregate: true }, 0.2)),
   }),
   'network.resize': draw => {
     const network = draw.network()
@@ -116,7 +119,11 @@ export const addressGenerators = {
       draw.oneOf(0.2, 0.6),
     )
     const newer = { ...draw.newer(() => ({ vlanClaimId: null }), 0.1), ...newerNetworkFields(draw) }
-    return { id: network.id, ifRevision: draw.ifRevision(), set: { ...set, ...newer } }
+    return {
+      id: network.id,
+      ifRevision: draw.ifRevision(),
+      set: { ...set, ...newer, ...netboxFields(draw) },
+    }
   },
 
   'allocation.create': draw => {

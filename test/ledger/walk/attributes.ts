@@ -1,9 +1,11 @@
 // Draws the groups of attributes that several commands share.
 import {
   type AllocationFacts,
+  aggregateText,
   type Cidr,
   COMMAND_ROWS_MAX,
   type DetailChanges,
+  READ_BACK_VERSION,
   type RegionFacts,
   type ReservationChanges,
   type SubnetFacts,
@@ -70,6 +72,17 @@ export function newerNetworkFields(draw: Draw) {
     ...draw.newer(() => ({ allUsable: draw.chance(0.6) }), 0.45),
     ...draw.newer(() => ({ vlanClaimId: draw.id(vlans) }), vlans.length > 0 ? 0.6 : 0.02),
   }
+}
+
+export function hasNetboxFields({ reads }: Draw): boolean {
+  return (reads.cluster()?.commandVersion ?? 1) >= READ_BACK_VERSION
+}
+
+export function netboxFields(draw: Draw) {
+  if (!hasNetboxFields(draw) || !draw.chance(0.1)) return {}
+  const fields = { description: draw.text(), tags: ['tenant=block'], customFields: {} }
+  const aggregate = draw.rarely('[]', draw.oneOf(null, aggregateText(fields)))
+  return { aggregate, tags: ['rir=ripe'], scopeSite: draw.oneOf(null, 'hq') }
 }
 
 export function reservationDetails(draw: Draw): NonNullable<ReservationChanges> {

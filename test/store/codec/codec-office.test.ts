@@ -251,7 +251,10 @@ t.test('a corrupt facet throws a readable error', async t => {
     [[null, [5n, 7, null, [], null], 0], /is not a list of fields/],
     [[null, null], /ends after 14 fields/],
     [[null, null, ['Prod', null, 2, null, null, 5]], /unknown status of a region 2/],
-    [[null, null, ['Prod', null, 0, null, null, 5], true, 1, ['a'], null, 1, 5, 0], /are known/],
+    [
+      [null, null, ['Prod', null, 0, null, null, 5], true, 1, ['a'], null, 1, 5, '{}', 'hq', 0],
+      /are known/,
+    ],
   ] as const) {
     t.throws(() => decodeOutcome(withLast(...last)), message)
   }

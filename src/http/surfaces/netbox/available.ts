@@ -103,9 +103,9 @@ function whyNoneIn(range: IpRange, context: Context): string | null {
 const createPrefixes: RouteHandler = (call, { query, body }) => {
   const parentId = pathId(prefixKind, call)
   const request = { kind: prefixKind, call, query, body, id: null }
-  return createWithCommand(request, blockFields, input => {
+  return createWithCommand(request, blockFields, (input, context) => {
     const { prefix_length: prefixLength } = input as { readonly prefix_length: number }
-    return createPrefixCommand(input, { parentId, prefixLength })
+    return createPrefixCommand(input, { parentId, prefixLength }, context)
   })
 }
 

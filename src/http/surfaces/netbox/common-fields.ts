@@ -31,6 +31,8 @@ import {
 
 const DESCRIPTION_CHARACTERS_MAX = 4096
 const COMMENTS_CHARACTERS_MAX = 1000
+/** On any other object, such as an address, a custom field with one of these names is the user's own. */
+const BUILT_IN_ONLY_FOR_NETWORKS: readonly string[] = ['vlan', 'date_added']
 
 const customFields: Field<CustomFieldChanges> = {
   responseSchema: Type.Object({}, { additionalProperties: true }),
@@ -113,7 +115,10 @@ function shownCustomFields(
     ...Object.fromEntries(defined.map(({ fieldName }) => [fieldName, null])),
     ...values,
   }
-  return Object.fromEntries(Object.entries(all).filter(([name]) => !builtInFields.has(name)))
+  const isNetwork = entity === 'subnet' || entity === 'aggregate'
+  const isShown = (name: string): boolean =>
+    !builtInFields.has(name) || (!isNetwork && BUILT_IN_ONLY_FOR_NETWORKS.includes(name))
+  return Object.fromEntries(Object.entries(all).filter(([name]) => isShown(name)))
 }
 
 function definitionsFor(entity: FieldEntity | undefined, { reads }: Context) {

@@ -1,3 +1,4 @@
+import { READ_BACK_VERSION } from '../../../ledger/index.js'
 import type { Reads } from '../../../service/index.js'
 import { publicUrlOf } from '../../answer/public-url.js'
 import type { Call } from '../../call.js'
@@ -16,4 +17,9 @@ export function contextOf(call: Call): Context {
 /** An object's URL, absolute because clients follow it unchanged. @param path such as `ipam/vrfs` */
 export function urlOf({ api }: Context, path: string, id: number): string {
   return `${api}/${path}/${id}/`
+}
+
+/** False during an upgrade, while the cluster cannot yet store an aggregate's own fields or which field set a site. */
+export function storesNetboxFields({ call }: Context): boolean {
+  return (call.app.service.nodeView.reads.cluster()?.commandVersion ?? 1) >= READ_BACK_VERSION
 }

@@ -54,8 +54,8 @@ export type ObjectKind<Item extends StoredObject, Fields extends FieldTable> = {
   readonly permissions?: { readonly create: Permission; readonly remove: Permission }
   /** Fields whose values may not repeat among the objects of one bulk request. */
   readonly unique?: readonly (keyof Fields & string)[]
-  /** A PUT that sets none of these fields clears them all. Other omitted fields keep their values. */
-  readonly clearedByPut?: readonly (keyof Fields & string)[]
+  /** The fields that an update writes although its body omits them or leaves them unchanged. */
+  readonly impliedChanges?: (item: Item, body: Body, context: Context) => Body
 
   /** Awaited before a read of one object or a list, for work that `find`, `all` and `show` could not divide. */
   readonly prepareRead?: (context: Context) => Promise<void>

@@ -120,12 +120,11 @@ export async function update(request: WriteRequest): Promise<Answer> {
 /** Parses the fields of `body` that differ from the stored object. @throws WrongFields */
 function changesIn(body: Body, kind: AnyKind, item: StoredObject, context: Context): Body {
   const { call } = context
-  // A PUT that sets none of these fields clears them all.
-  const { clearedByPut = [] } = kind
-  const clears = call.request.method === 'PUT' && clearedByPut.every(field => body[field] == null)
-  const cleared = clears ? Object.fromEntries(clearedByPut.map(field => [field, null])) : {}
   const current = presentFullObject(kind, item, context)
-  const changes = withoutUnchanged({ ...cleared, ...body }, current)
+  const changes = {
+    ...withoutUnchanged(body, current),
+    ...kind.impliedChanges?.(item, body, context),
+  }
   const input = readBody(changes, { ...kind.fields, ...commonFields }, context, false)
   // With an idempotency key, even a no-op must reach the ledger, which holds the original outcome. Adding the
   // unchanged description ensures that a command is submitted.

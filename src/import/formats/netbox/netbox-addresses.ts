@@ -2,6 +2,7 @@
 import {
   type Address,
   addressBits,
+  aggregateText,
   DEFAULT_VRF_NAME,
   formatCidr,
   lastAddress,
@@ -38,6 +39,14 @@ export function addressSpaceReaders(
     ['ipam/ip-ranges', (one, row) => space.range(row, one)],
     ['ipam/ip-addresses', (one, row) => space.address(row, one), space.ordered],
   ]
+}
+
+/** An aggregate with the CIDR of a prefix adds only its RIR to the fields of their network. */
+function apartFromPrefix(fields: ReturnType<typeof commonFieldsOf>) {
+  const isRir = (tag: string): boolean => tag.startsWith('rir=')
+  const tags = fields.tags.filter(tag => !isRir(tag))
+  const aggregate = aggregateText({ ...fields, description: fields.description || null, tags })
+  return { description: null, tags: fields.tags.filter(isRir), customFields: {}, aggregate }
 }
 
 class AddressSpace {
@@ -109,9 +118,10 @@ class AddressSpace {
     }
     const isOnlyAggregate = prefix.rir && !this.#prefixes.has(`${vrf} ${cidr}`)
     const custom = { ...prefix.custom_fields, ...(isOnlyAggregate && aggregateMarker) }
+    const fields = commonFieldsOf({ ...prefix, custom_fields: custom })
     const { vlan, site, scope, is_pool: isPool } = prefix
     this.rows.network(row, {
-      ...commonFieldsOf({ ...prefix, custom_fields: custom }),
+      ...(prefix.rir && !isOnlyAggregate ? apartFromPrefix(fields) : fields),
       ...{ vrf, cidr, location: (site ?? scope)?.name ?? null, vlanId: vlan?.vid ?? null },
       ...(vlan && this.numbers.referenceTo(vlan)),
       ...(isPool && { allUsable: true }),

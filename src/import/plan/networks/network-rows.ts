@@ -109,6 +109,7 @@ export class NetworkRows {
       ...usable,
       ...link,
       ...(holder && { holder }),
+      ...(item.aggregate && { aggregate: item.aggregate }),
       ...(item.holdHours ? { holdHours: item.holdHours } : {}),
     }
     const made = { cidr, command }

@@ -63,6 +63,8 @@ const detailNames = Object.keys(factFields).filter(
 /** The output of `readFacts`, where `customFields` is the full merged set rather than a patch. */
 export type ValidatedFacts = Omit<AllocationFacts, 'customFields'> & {
   readonly customFields?: CustomFields
+  /** A write that sets or removes the mask replaces the one that was kept. */
+  readonly namesMask?: true
 }
 
 /**
@@ -84,6 +86,7 @@ export function readFacts(
   // The only custom fields that `input` can have are replaced below.
   const facts = { ...input } as Writable<ValidatedFacts>
   if (custom !== null) facts.customFields = custom.fields
+  if (old !== null && set?.mask_length !== undefined) facts.namesMask = true
   if (host !== undefined) facts.host = emptyToNull(host)
   if (input.dhcpSettings !== undefined || input.otherMacs !== undefined) {
     const dhcpFacts = readHostFacts(input, context.version)
@@ -195,7 +198,13 @@ export function leftDetails({ details }: Allocation, next: Allocation): Allocati
 
 /** The details of a moved host's new allocation. DHCP promises and MAC conflicts stay with the old address. */
 export function movedDetails(old: Allocation): AllocationDetails {
-  const { promises: _, promisesAtMs: __, nameFrom: ___, ...kept } = old.details ?? EMPTY_DETAILS
+  const {
+    promises: _,
+    promisesAtMs: __,
+    nameFrom: ___,
+    keptMask: ____,
+    ...kept
+  } = old.details ?? EMPTY_DETAILS
   const movedFrom = { id: old.id, vrfId: old.vrfId, ip: claimText(old) }
   return { ...kept, formerMacs: [], movedFrom }
 }
@@ -216,6 +225,7 @@ function withFacts(old: AllocationDetails, set: ValidatedFacts): Writable<Alloca
   const details: Writable<AllocationDetails> = { ...old }
   if (old.shared !== undefined) delete details.shared
   if (shared) details.shared = shared
+  if (set.namesMask) delete details.keptMask
   const byName: Record<string, unknown> = details
   for (const name of detailNames) if (set[name] !== undefined) byName[name] = set[name]
   if (mac !== undefined) details.formerMacs = formerMacsAfter(old, mac)

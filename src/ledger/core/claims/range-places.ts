@@ -61,8 +61,13 @@ export function saveRange(
 }
 
 /** Gives the range to the network that has its addresses now. */
-export function moveRange(context: CommandContext, range: Range, node: NetworkNode): void {
+export function moveRange(
+  context: CommandContext,
+  range: Range,
+  node: NetworkNode,
+  after: Range,
+): void {
   const { id, vrfId } = node.network
   if (range.networkId === id && range.vrfId === vrfId) context.space.ranges.put(node, range)
-  else saveRange(context, 'range.moved', node, range, range)
+  else saveRange(context, 'range.moved', node, range, after)
 }

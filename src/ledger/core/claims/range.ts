@@ -8,6 +8,7 @@ import {
   maybe,
   notInHistory,
   oneOf,
+  optional,
   text,
   texts,
   time,
@@ -40,6 +41,8 @@ export const Range = record({
   createdMs: time,
   updatedMs: time,
   revision: count,
+  /** As in `AllocationDetails`. */
+  keptMask: optional(count),
 })
 export type Range = RecordOf<typeof Range>
 

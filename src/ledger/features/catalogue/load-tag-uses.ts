@@ -7,7 +7,10 @@ const NO_TAGS: readonly string[] = []
 
 /** Wraps the startup data (`image`) so that its claims' tags are counted as they are iterated. */
 export function withTagCounting(uses: TagUses, image: LedgerImage): LedgerImage {
-  for (const { tags, vrfId } of image.networks) uses.load('network', tags, subsetOfNetwork(vrfId))
+  for (const { tags, vrfId, aggregate } of image.networks) {
+    uses.load('network', tags, subsetOfNetwork(vrfId))
+    uses.changeAggregate(undefined, aggregate)
+  }
   for (const { tags } of image.ranges) uses.load('range', tags, null)
   for (const { details } of image.vrfs) uses.load('vrf', details?.tags ?? NO_TAGS, null)
   for (const { id, kind, details } of image.numberPools) {

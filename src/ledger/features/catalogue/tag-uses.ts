@@ -1,6 +1,7 @@
 // In-memory count of each tag's uses. Updated whenever a change is written to history, and recounted when a node
 // starts.
 
+import { aggregateTagsIn } from '../../core/catalogue/aggregate-fields.js'
 import type { LoadedClaims } from '../../core/ports.js'
 import type { Image } from '../../declarations/image.js'
 import type { UndoList } from '../../space/undo-list.js'
@@ -36,6 +37,8 @@ export class TagUses implements TagUsesView {
   readonly #counts = new Map<EntityKind, Map<string, number>>(
     taggableKinds.map(kind => [kind, new Map()]),
   )
+  /** The tags that aggregates have apart from their networks. */
+  readonly #ofAggregates = new Map<string, number>()
   readonly #byNetwork = new Map<number, Map<string, number>>()
   readonly #runsAndBlocksByNetwork = new Map<number, Map<string, number>>()
   readonly #bySubset = new Map<TagSubset, Map<string, number>>()
@@ -48,7 +51,8 @@ export class TagUses implements TagUsesView {
 
   count(tag: string, kind?: TaggableKind): number {
     if (kind !== undefined) return this.#counts.get(kind)?.get(tag) ?? 0
-    return taggableKinds.reduce((sum, taggable) => sum + this.count(tag, taggable), 0)
+    const ofAggregates = this.#ofAggregates.get(tag) ?? 0
+    return taggableKinds.reduce((sum, taggable) => sum + this.count(tag, taggable), ofAggregates)
   }
 
   countIn(tag: string, subset: TagSubset): number {
@@ -56,7 +60,7 @@ export class TagUses implements TagUsesView {
   }
 
   *names(isWanted: (tag: string) => boolean = () => true): Generator<string> {
-    const maps = [...this.#counts.values()]
+    const maps = [...this.#counts.values(), this.#ofAggregates]
     for (const [index, counts] of maps.entries())
       for (const name of counts.keys())
         if (isWanted(name) && !maps.slice(0, index).some(earlier => earlier.has(name))) yield name
@@ -79,6 +83,7 @@ export class TagUses implements TagUsesView {
     if (tagsIn(before).length === 0 && tagsIn(after).length === 0) return
     const update = (from: Image | null, to: Image | null) => {
       updateCounts(counts, tagsIn(from), tagsIn(to))
+      if (kind === 'network') this.changeAggregate(from?.aggregate, to?.aggregate)
       if (to !== null) this.#updateParts(kind, to, NO_TAGS, tagsIn(to))
       if (from !== null) this.#updateParts(kind, from, tagsIn(from), NO_TAGS)
     }
@@ -91,6 +96,11 @@ export class TagUses implements TagUsesView {
     if (tags.length === 0) return
     addUses(countsAt(this.#counts, kind), tags, count)
     if (subset !== null) addUses(countsAt(this.#bySubset, subset), tags, count)
+  }
+
+  /** Takes the values of a network's field `aggregate`. */
+  changeAggregate(before: unknown, after: unknown): void {
+    updateCounts(this.#ofAggregates, aggregateTagsIn(before), aggregateTagsIn(after))
   }
 
   loadAllocations({ tags, networkId, kind, count }: LoadedClaims): void {

@@ -37,6 +37,8 @@ export function networkFromImage(
     ...(image.holders !== undefined && { holders: image.holders as readonly string[] }),
     ...(scope !== null && { dhcp: JSON.stringify(scope) }),
     ...marksFromImage(image),
+    ...(image.aggregate !== undefined && { aggregate: String(image.aggregate) }),
+    ...(image.scope_site !== undefined && { scopeSite: String(image.scope_site) }),
   }
 }
 
@@ -61,6 +63,7 @@ export function rangeFromImage(image: Image, revision: number): Range {
     name: image.name as string | null,
     tags: image.tags as readonly string[],
     customFields: image.custom_fields as CustomFields,
+    ...(image.kept_mask !== undefined && { keptMask: Number(image.kept_mask) }),
   }
 }
 

@@ -145,6 +145,7 @@ function backToBareNetwork(
     location,
     customFields,
     ...(allUsable !== undefined && { allUsable }),
+    ...(command.aggregate !== undefined && { aggregate: command.aggregate }),
   }
   const { id } = exact.network
   return {
@@ -208,7 +209,11 @@ function previousNetwork(
       ? { vlanId, vlanClaimId: vlanOf(context, subnet)?.claim.id ?? null }
       : {}
   const fields = previousCustomFields(customFields, set.customFields)
-  return { ...pick(previous, set), ...link, ...fields }
+  // The aggregate's fields end with the tag of its RIR, so they return with the tags.
+  const endsAggregate = before.aggregate !== undefined && 'tags' in set
+  const aggregate =
+    'aggregate' in set || endsAggregate ? { aggregate: before.aggregate ?? null } : {}
+  return { ...pick(previous, set), ...link, ...fields, ...aggregate }
 }
 
 /** Picks the fields that are named in `set`. */

@@ -19,6 +19,7 @@ import {
   MODEL_VERSION,
   NAME_SOURCE_VERSION,
   PROMISE_VERSION,
+  READ_BACK_VERSION,
   RECORD_VERSION,
   SOURCE_VERSION,
   TTL_RIGHTS_VERSION,
@@ -155,6 +156,7 @@ export type PlainStep =
 
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
+  if ('aggregate' in (step.type === 'subnet.update' ? step.set : step)) return READ_BACK_VERSION
   if (isSourceStep(step) || 'isCloud' in step) return SOURCE_VERSION
   if (step.type === 'address.keep')
     return step.mentionedAs === undefined ? KEPT_VERSION : MENTION_ORIGIN_VERSION

@@ -6,6 +6,7 @@
 import { recordAllocationChange } from '../../core/claims/allocation-history.js'
 import { ContentsReader } from '../../core/claims/contents-reader.js'
 import { isKept } from '../../core/claims/import-reservations.js'
+import { claimWithKeptMask, withKeptMask } from '../../core/claims/kept-masks.js'
 import { RANGES_MAX, type Range } from '../../core/claims/range.js'
 import { checkRangeCount, moveRange, rangeInTheWay } from '../../core/claims/range-places.js'
 import type { Reservation } from '../../core/claims/reservation.js'
@@ -154,12 +155,14 @@ export type NetworkContents = Pick<Adoption, 'reservations' | 'ranges'> & {
  * Adds the network to the address space and moves the planned claims and reservations to it.
  * The parent loses its gateway if that is in the new network.
  * @param inherited contents inherited from removed networks; the caller updates the rows of claims and reservations
+ * @param deleted the inner network that gives its contents to this one
  */
 export function adopt(
   context: CommandContext,
   network: Network,
   plan: Adoption,
   inherited: NetworkContents = { stretches: [], reservations: [], ranges: [] },
+  deleted: Network | null = null,
 ): void {
   const parent = context.space.locate(network.vrfId, network).parent?.network ?? null
   if (parent !== null && gatewayIn(parent, network) !== null) clearGateway(context, parent)
@@ -175,14 +178,22 @@ export function adopt(
       allocationId: context.rows.lastId('allocation'),
       reservationId: context.rows.lastId('reservation'),
     })
+  const passage = { from: parent, to: network }
   for (const claim of plan.moved) {
-    const moved = { ...claim, networkId: network.id, revision: context.revision }
+    const kept = claimWithKeptMask(context, claim, passage)
+    const moved = { ...kept, networkId: network.id, revision: context.revision }
     context.rows.updateAllocation(moved)
     recordAllocationChange(context, 'allocation.moved', claim, moved)
   }
   for (const reservation of plan.reservations) moveReservation(context, reservation, network.id)
   const node = context.space.node(network.id) as NetworkNode
-  for (const range of [...plan.ranges, ...inherited.ranges]) moveRange(context, range, node)
+  for (const range of plan.ranges)
+    moveRange(context, range, node, withKeptMask(context, range, passage))
+  for (const range of inherited.ranges) {
+    const passes = deleted?.id === range.networkId
+    const after = passes ? withKeptMask(context, range, { from: deleted, to: network }) : range
+    moveRange(context, range, node, after)
+  }
 }
 
 function rangesOf(

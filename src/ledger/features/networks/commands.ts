@@ -12,6 +12,7 @@ import {
   HOLDER_VERSION,
   LINK_LOCAL_VERSION,
   MODEL_VERSION,
+  READ_BACK_VERSION,
 } from '../../declarations/command-versions.js'
 import {
   count,
@@ -79,6 +80,7 @@ export const networkCommands = {
     holder: since(HOLDER_VERSION, optional(text)),
     /** In place of `parentId`: the first of these that has room. */
     among: since(CHOICE_VERSION, optional(part(NetworkChoice))),
+    scopeSite: since(READ_BACK_VERSION, optional(text)),
   }).asStep(3),
   'network.update': command(5, 1, 'update', {
     ...target,
@@ -88,6 +90,8 @@ export const networkCommands = {
     ...target,
     /** What is in it goes to the network around it. */
     toParent: since(CARRY_VERSION, optional(flag)),
+    /** If the network is a NetBox aggregate too, it stays as that, and loses only the fields of its prefix. */
+    keepsAggregate: since(READ_BACK_VERSION, optional(flag)),
   }).asStep(9),
   /**
    * Creates a network with a subnet facet.
@@ -100,6 +104,7 @@ export const networkCommands = {
     tags: texts,
     subnet: inlinedRecord(SubnetFacts),
     ...laterFields,
+    aggregate: since(READ_BACK_VERSION, optional(text)),
   }).asStep(9),
   /** Works on any network, adding the subnet facet if one of its fields is set. Omitted fields are unchanged. */
   'subnet.update': command(71, 5, 'update', {
@@ -117,6 +122,9 @@ export const networkCommands = {
       /** A `vlanClaimId` of null leaves the bare number. */
       allUsable: since(MODEL_VERSION, flag),
       vlanClaimId: since(MODEL_VERSION, maybe(number)),
+      /** In the form of `aggregateText`. It replaces all the fields of the aggregate. */
+      aggregate: since(READ_BACK_VERSION, maybe(text)),
+      scopeSite: since(READ_BACK_VERSION, maybe(text)),
     }),
   }).asStep(7),
 }

@@ -55,6 +55,7 @@ export function prepareCreation(
     holdHours,
     subnet: facet.subnet,
     region: null,
+    scopeSite: command.scopeSite ?? null,
     ...heldBy(command.holder),
   }
   return {

@@ -1,8 +1,9 @@
 // Deletes a network that is empty, or gives what it has to the network around it.
 
-import { isFailure } from '../../../lib/index.js'
+import { aggregateMarker, isFailure, withLabelRemovals } from '../../../lib/index.js'
 import { placeOfNetwork } from '../../core/access/places.js'
 import { sees } from '../../core/access/touch.js'
+import { aggregateOf, aggregateText, isAggregate } from '../../core/catalogue/aggregate-fields.js'
 import { keptIn } from '../../core/claims/import-reservations.js'
 import { freeReserved, moveReservation } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -14,10 +15,16 @@ import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { networkRange, rangeContains, usableRange } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
+import { planLabelsAfterDeletion } from './kept-labels.js'
 import { type Prepared, written } from './network-effects.js'
-import { enclosingBlockStateOf, prepareEmptyDeletion, saveNetwork } from './networks.js'
+import {
+  enclosingBlockStateOf,
+  prepareEmptyDeletion,
+  saveNetwork,
+  writeKeptLabels,
+} from './networks.js'
 import { prepareReshaping } from './reshape-networks.js'
-import { facetOf } from './subnets.js'
+import { facetOf, updateSubnet } from './subnets.js'
 
 const AVOIDED_BY_HAND_OVER: ReadonlySet<Refusal['code']> = new Set([
   'network-in-use',
@@ -39,6 +46,10 @@ export function prepareDeletion(
   const prepared = prepareEmptyDeletion(context, command)
   const node = context.space.node(command.id)
   if (node === null || context.version < CARRY_VERSION) return prepared
+  if (command.keepsAggregate && isAggregate(node.network))
+    return isFailure(prepared)
+      ? prepared
+      : { ...prepared, write: () => deletePrefix(context, node) }
   const parent = seenParentOf(context, node)
   if (!isFailure(prepared)) {
     // Its gateway and all its reservations could end with it. They go to the parent instead if they can.
@@ -59,6 +70,33 @@ export function prepareDeletion(
   if (refusal.code !== 'network-in-use' || parent?.network.pool !== null || (pool ?? region))
     return prepared
   return refuse({ ...refusal, parent: formatCidr(parent.network) })
+}
+
+/** Leaves a network that has only its aggregate. */
+function deletePrefix(context: CommandContext, node: NetworkNode): Decision {
+  const { network } = node
+  const labels = planLabelsAfterDeletion(context, new Set([node]))
+  if (isFailure(labels)) return labels
+  const rir = network.tags.filter(tag => tag.startsWith('rir='))
+  const cleared = Object.keys(network.subnet?.customFields ?? {}).map(name => [name, null])
+  const set = {
+    description: null,
+    tags: withLabelRemovals(network.tags, rir),
+    gateway: null,
+    vlanId: null,
+    location: null,
+    customFields: { ...Object.fromEntries(cleared), ...aggregateMarker },
+    scopeSite: null,
+    aggregate: aggregateText(aggregateOf(network)),
+  }
+  const decision = updateSubnet(context, {
+    type: 'subnet.update',
+    id: network.id,
+    ifRevision: null,
+    set,
+  })
+  if (decision.ok) writeKeptLabels(context, labels)
+  return decision
 }
 
 export function seenParentOf(context: CommandContext, { parent }: NetworkNode): NetworkNode | null {

@@ -24,6 +24,7 @@ import { planGrantCuts, writeGrantCuts } from '../teams/grant-cuts.js'
 import { type Adoption, adopt, planAdoption } from './adoption.js'
 import { checkChildrenMayRise, checkRootsMayMeet } from './holder-clashes.js'
 import { type KeptLabels, planLabelsAfterDeletion } from './kept-labels.js'
+import { type NetboxChanges, withNetboxChanges } from './netbox-fields.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
 import { type PassingHolds, passHoldsOn, planHolds } from './passing-holds.js'
 /** A validated new network and what it will adopt. */
@@ -35,7 +36,8 @@ export type NetworkPlan = VrfCidr & {
 type NetworkFacts = Pick<
   Network,
   'description' | 'tags' | 'holdHours' | 'subnet' | 'region' | 'holders'
->
+> &
+  NetboxChanges
 
 /**
  * Checks that a network with this gateway can be created at the site; writes nothing. Pass the plan to `makeNetwork`.
@@ -75,7 +77,7 @@ export function plannedNetwork(
   facts: NetworkFacts,
 ): Network {
   const { cidr } = plan
-  return {
+  const network: Network = {
     id: 0,
     vrfId: plan.vrfId,
     family: cidr.family,
@@ -95,6 +97,7 @@ export function plannedNetwork(
     ...(facts.holders && { holders: facts.holders }),
     ...(context.sourceId !== null && { sourceId: context.sourceId }),
   }
+  return withNetboxChanges(network, facts)
 }
 
 export function updateNetwork(
@@ -122,13 +125,14 @@ export function saveNetwork(
   },
   edgesInBlocks: readonly bigint[] = [],
 ): Decision {
+  const { aggregate: _, scopeSite: __, ...plainChanges } = set
   const { dhcp, ...fields } = {
     ...old,
-    ...set,
+    ...plainChanges,
     updatedMs: context.timeMs,
     revision: context.revision,
   }
-  const network: Network = dhcp ? { ...fields, dhcp } : fields
+  const network = withNetboxChanges(dhcp ? { ...fields, dhcp } : fields, set)
   if (changesNothing(context, old, network)) return answer({ type: 'network', network: old })
   context.rows.networks.save(network)
   context.space.replaceNetwork(network, edgesInBlocks)

@@ -50,6 +50,8 @@ export type Reshaping = {
   /** Largest first, as are the plans. */
   readonly sources: readonly NetworkNode[]
   readonly plans: readonly TargetPlan[]
+  /** The network that is deleted and gives its contents to its parent; null for any other command. */
+  readonly deleted: Network | null
   readonly carry: Carry
   readonly grantCuts: GrantCuts
   /** The claims whose names are not published in their new VRF. */

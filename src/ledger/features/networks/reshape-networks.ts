@@ -105,7 +105,17 @@ export function prepareReshaping(
     carryChangeCount(carry) + cutChangeCount(grantCuts) + withheldIds.size + labels.size
   const refused = checkRoomInHistory(context, changeCountOf(sources, plans) + sideEffectCount)
   if (refused !== null) return refused
-  const reshaping = { sources, plans, carry, grantCuts, unpublishedIds, withheldIds, labels }
+  const deleted = asked === null ? (before.find(({ id }) => id !== heirId) ?? null) : null
+  const reshaping = {
+    sources,
+    plans,
+    deleted,
+    carry,
+    grantCuts,
+    unpublishedIds,
+    withheldIds,
+    labels,
+  }
   const loss =
     asked !== null && keepsNames(context, asked) && checkNoNameVanishes(context, reshaping)
   if (loss) return loss

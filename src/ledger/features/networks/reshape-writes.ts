@@ -4,6 +4,7 @@ import { spanOf } from '../../core/access/touch.js'
 import { withNaming } from '../../core/claims/allocation-details.js'
 import { recordAllocationChange } from '../../core/claims/allocation-history.js'
 import { endKept } from '../../core/claims/import-reservations.js'
+import { claimWithKeptMask } from '../../core/claims/kept-masks.js'
 import { replaceReservation } from '../../core/claims/reservation-life.js'
 import { type SourceMarks, withoutMarks } from '../../core/claims/source-marks.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -42,7 +43,7 @@ export function writeReshaping(context: CommandContext, reshaping: Reshaping): r
 
 function applyPlans(
   context: CommandContext,
-  { sources, plans, unpublishedIds }: Reshaping,
+  { sources, plans, unpublishedIds, deleted }: Reshaping,
 ): readonly Network[] {
   const { rows, space } = context
   for (const { adoption } of plans) endKept(context, adoption.displaced)
@@ -74,8 +75,8 @@ function applyPlans(
         ? (['network.created', null] as const)
         : (['network.updated', imageOf(Network, old)] as const)
     context.record(action, 'network', network.id, image, imageOf(Network, network))
-    adopt(context, network, plan.adoption, plan)
-    moveContents(context, network, plan, unpublishedIds)
+    adopt(context, network, plan.adoption, plan, deleted)
+    moveContents(context, network, plan, { unpublishedIds, deleted })
     return network
   })
 }
@@ -97,7 +98,7 @@ function moveContents(
   context: CommandContext,
   network: Network,
   plan: TargetPlan,
-  unpublishedIds: ReadonlySet<number>,
+  { unpublishedIds, deleted }: Pick<Reshaping, 'unpublishedIds' | 'deleted'>,
 ): void {
   const { revision } = context
   const location = { networkId: network.id, vrfId: network.vrfId, revision }
@@ -108,7 +109,8 @@ function moveContents(
     ...location,
   })
   for (const claim of plan.claims) {
-    const named = withNaming(moved(claim), {
+    const kept = deleted && claimWithKeptMask(context, claim, { from: deleted, to: network })
+    const named = withNaming(moved(kept ?? claim), {
       unpublished: unpublishedIds.has(claim.id) || isUnpublished(claim),
     })
     const after = withNameAuthor(context, named, claim)

@@ -30,6 +30,7 @@ import { edgesOf } from '../../space/networks/usable-edges.js'
 import type { SubnetFacts } from './commands.js'
 import { keepFormerGateway } from './former-gateways.js'
 import { gatewayTextIn } from './gateway-ends.js'
+import { type NetboxChanges, readNetboxChanges } from './netbox-fields.js'
 import { type Prepared, written } from './network-effects.js'
 import { makeNetwork, type NetworkPlan, planNetwork, saveNetwork } from './networks.js'
 import { VLAN_ID_MAX, withVlan } from './vlan-links.js'
@@ -70,8 +71,10 @@ export function prepareSubnet(
   const site = resolveVrfCidr(context, command.vrf, command.cidr)
   if (isFailure(site)) return site
   const { subnet, gateway } = facet
-  const common = { description, tags: tagList.tags, subnet }
   const { exact } = context.space.locate(site.vrfId, site.cidr)
+  const netbox = readNetboxChanges(context, exact?.network ?? null, command)
+  if (isFailure(netbox)) return netbox
+  const common = { description, tags: tagList.tags, subnet, ...netbox }
   const { allUsable = exact?.network.allUsable ?? false } = command
   if (exact !== null) {
     const { network } = exact
@@ -154,7 +157,8 @@ export function updateSubnet(context: CommandContext, command: Command<'subnet.u
   const staysWithoutFacet = context.version >= 7 && network.subnet === null && isEmpty(subnet)
   const facet = staysWithoutFacet ? null : subnet
   const edit = { description, tags: tagList.tags, holdHours, subnet: facet, allUsable }
-  return written(prepareEdit(context, node, edit))
+  const netbox = readNetboxChanges(context, network, set)
+  return isFailure(netbox) ? netbox : written(prepareEdit(context, node, { ...edit, ...netbox }))
 }
 
 function isEmpty({ gateway, vlanId, location, customFields }: SubnetFacet): boolean {
@@ -184,9 +188,10 @@ function newFacet(
 function prepareEdit(
   context: CommandContext,
   node: NetworkNode,
-  set: Pick<Network, 'description' | 'tags' | 'subnet' | 'allUsable'> & {
-    readonly holdHours?: number
-  },
+  set: Pick<Network, 'description' | 'tags' | 'subnet' | 'allUsable'> &
+    NetboxChanges & {
+      readonly holdHours?: number
+    },
 ): Pick<Prepared, 'write'> | Refused {
   const { network } = node
   const edgesInBlocks: bigint[] = []
@@ -211,7 +216,7 @@ function prepareEdit(
   }
   const write = () => {
     endKept(context, displaced)
-    const gateway = gatewayOf({ ...network, ...set })
+    const gateway = gatewayOf({ ...network, subnet: set.subnet })
     const router = gateway === null ? null : unheldAt(context, node, gateway)
     if (router !== null) giveWayToGateway(context, router)
     const saved = saveNetwork(context, network, set, edgesInBlocks)

@@ -6,6 +6,7 @@ import { changeTags } from '../../core/catalogue/tags.js'
 import { checkLine, checkRevision, readAddress } from '../../core/checks.js'
 import { endAllocation, liveAllocation } from '../../core/claims/allocation-changes.js'
 import { makeRoomForRange } from '../../core/claims/kept-in-range.js'
+import { withoutKeptMask } from '../../core/claims/kept-masks.js'
 import { checkNoMarkedRunIn } from '../../core/claims/marked-runs.js'
 import { nodeForAddress, storedNode } from '../../core/claims/outside.js'
 import { Range, rangeText } from '../../core/claims/range.js'
@@ -72,7 +73,13 @@ export function updateRange(context: CommandContext, command: Command<'range.upd
   if (refused !== null) return refused
   const details = readDetails(context, old, set)
   if (isFailure(details)) return details
-  const after = { ...old, ...ends, ...details, updatedMs: context.timeMs }
+  const namesMask = command.set.customFields?.mask_length !== undefined
+  const after = {
+    ...(namesMask ? withoutKeptMask(old) : old),
+    ...ends,
+    ...details,
+    updatedMs: context.timeMs,
+  }
   const isSame = changesNothing(context, old, after)
   if (grows) makeRoomForRange(context, node, ends, old)
   const served = servedIn(context, node)
@@ -110,7 +117,9 @@ export function openRun(context: CommandContext, command: Command<'range.open'>)
 export function openClaim(context: CommandContext, node: NetworkNode, run: Allocation): Range {
   endAllocation(context, run, 'named', run.details, 0)
   const { id, first, last, hostname: name, description, tags, allocatedMs: createdMs } = run
-  const details = { name, description, tags, customFields: customFieldsOf(run) }
+  const keptMask = run.details?.keptMask
+  const mask = keptMask === undefined ? {} : { keptMask }
+  const details = { name, description, tags, customFields: customFieldsOf(run), ...mask }
   const fields = { id, first, last, ...details, createdMs, updatedMs: context.timeMs }
   return saveRange(context, 'range.created', node, null, fields)
 }

@@ -43,6 +43,8 @@ const subnetFields: FieldNames = {
   vlan_claim_id: 'vlanClaimId',
   location: 'location',
   all_usable: 'allUsable',
+  aggregate: 'aggregate',
+  scope_site: 'scopeSite',
 }
 const rangeFields = sameNames('first', 'last', 'name', 'description', 'tags')
 const numberFields = sameNames('value', 'name', 'description', 'owner', 'title', 'tags')
@@ -207,8 +209,17 @@ function revertedCustomFields(
   before: Image | null,
   after: Image | null,
 ): { readonly customFields?: CustomFieldChanges } {
-  if (!changedFields(before, after).includes('custom_fields')) return {}
+  const changed = changedFields(before, after)
+  // No command sets a kept mask, so one that the edit replaced returns as a mask that a client has set.
+  const mask = changed.includes('kept_mask') ? (before?.kept_mask as number | undefined) : undefined
+  if (mask === undefined && !changed.includes('custom_fields')) return {}
   const [old, current] = [before, after].map(image => (image?.custom_fields ?? {}) as CustomFields)
   const cleared = Object.keys(current ?? {}).map(name => [name, null])
-  return { customFields: { ...Object.fromEntries(cleared), ...old } }
+  return {
+    customFields: {
+      ...Object.fromEntries(cleared),
+      ...old,
+      ...(mask !== undefined && { mask_length: mask }),
+    },
+  }
 }

@@ -77,7 +77,14 @@ const posted: Lists = {
       comments: 'ask first',
     },
   ],
-  'ipam/aggregates': [{ prefix: '10.0.0.0/8', rir: { slug: 'private' }, date_added: '2020-01-02' }],
+  'ipam/aggregates': [
+    {
+      prefix: '10.0.0.0/8',
+      rir: { slug: 'private' },
+      date_added: '2020-01-02',
+      description: 'RFC 1918',
+    },
+  ],
   'ipam/ip-addresses': [
     { address: '203.0.113.5/32' },
     { address: '198.51.100.5/24', role: 'vip' },
@@ -215,7 +222,10 @@ t.test(
       'The token may not read tenancy/tenants, so these may be incomplete.',
     ])
     t.match(JSON.parse(await target.list('ipam/aggregates/')).results, [
-      { rir: { name: 'RIPE' }, tenant: { name: 'Acme' }, description: 'all' },
+      { rir: { name: 'RIPE' }, tenant: null, description: /^$/ },
+    ])
+    t.match(JSON.parse(await target.list('ipam/prefixes/')).results, [
+      { tenant: { name: 'Acme' }, description: 'all' },
     ])
   },
 )

@@ -10,6 +10,7 @@ import {
   type CustomFieldChanges,
   type CustomFields,
   type Network,
+  ownMaskOf,
   type Range,
   type UpdateAllocationCommand,
 } from '../../../../ledger/index.js'
@@ -168,10 +169,10 @@ export function storedFieldsIn(item: Allocation | Range): CustomFields {
   return 'customFields' in item ? item.customFields : (item.details?.customFields ?? {})
 }
 
-/** The prefix length shown with the address: the stored one, or else its network's. */
+/** The prefix length shown with the address: its own, or else its network's. */
 export function maskOf(item: Allocation | Range, { reads }: Context): number {
-  const mask = storedFieldsIn(item).mask_length
-  if (typeof mask === 'number') return mask
+  const mask = ownMaskOf(item)
+  if (mask !== null) return mask
   const network = reads.network(item.networkId)
   return network === null || network.isOutside ? addressBits(item.family) : network.prefixLength
 }

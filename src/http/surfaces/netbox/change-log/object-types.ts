@@ -133,7 +133,7 @@ function describeLabel(prefix: string): ObjectType['describe'] {
 
 /** The history does not record a network's prefix length with its addresses, so it is null once the network is gone. */
 function maskIn(image: Image, { reads }: Context): number | null {
-  const stored = customFieldsIn(image)?.mask_length
+  const stored = customFieldsIn(image)?.mask_length ?? image.kept_mask
   if (typeof stored === 'number') return stored
   const network = reads.network(Number(image.network_id))
   if (network === null) return null

@@ -1,20 +1,31 @@
-// /api/ipam/aggregates/: networks in the default VRF that have an RIR, stored as the tag `rir=…`. Each is also listed
-// as a prefix. If the prefix existed before the aggregate, deleting the aggregate only removes that tag.
+// /api/ipam/aggregates/: networks in the default VRF that have an RIR, stored as the tag `rir=…`. A network that was
+// created as an aggregate is also listed as a prefix, with the same fields. Once it is written as a prefix, or if it was
+// one before, the aggregate's fields are kept apart.
 
 import {
+  type AggregateFields,
   ANY_NETWORK,
+  aggregateOf,
+  aggregateText,
   type Cidr,
   type Command,
   DEFAULT_VRF_ID,
   formatCidr,
+  isAggregate,
   type Network,
+  NO_AGGREGATE_FIELDS,
 } from '../../../../ledger/index.js'
-import { aggregateMarker, isMadeAsAggregate, tagsAfter, tagValue } from '../../../../lib/index.js'
+import {
+  aggregateMarker,
+  isLabelRemoval,
+  isMadeAsAggregate,
+  tagsAfter,
+} from '../../../../lib/index.js'
 import { newCustomFields } from '../../../commands/address-facts.js'
 import { expectNetwork } from '../../../commands/submit.js'
 import { mergeBuiltInFields } from '../built-in-fields.js'
 import { cidrField, cidrSortKey, familyField, prefixFilter, presentFamily } from '../cidr-fields.js'
-import type { Context } from '../context.js'
+import { type Context, storesNetboxFields } from '../context.js'
 import { notFound, WrongFields } from '../errors.js'
 import { familyFilter } from '../lists/field-filters.js'
 import { eachValue } from '../lists/filter-values.js'
@@ -57,7 +68,10 @@ export const aggregateKind = defineKind({
   find: findAggregate,
   defaultSortKey: network => cidrSortKey(network.vrfId, network),
   all: ({ reads }) =>
-    reads.plan.networksMatching({ ...ANY_NETWORK, tags: ['rir=*'] }).filter(isAggregate),
+    reads.plan
+      .networksMatching({ ...ANY_NETWORK, tags: ['rir=*'] })
+      .filter(isAggregate)
+      .map(asAggregate),
   common: ({ description, tags, subnet, createdMs, updatedMs, ...cidr }) => ({
     display: formatCidr(cidr),
     description,
@@ -80,44 +94,69 @@ export const aggregateKind = defineKind({
     const { exact } = context.reads.surroundings(DEFAULT_VRF_ID, prefix, 0)
     if (exact !== null && isAggregate(exact))
       throw new WrongFields({ prefix: [`Duplicate aggregate: ${cidr}`] })
-    if (exact !== null) return updateCommand(exact, input)
+    if (exact !== null) return updateCommand(exact, input, context)
     const customFields = { ...newCustomFields(customFieldsFromInput(input)), ...aggregateMarker }
     const fields = { vrf: 'default', cidr, description: input.description || null }
     const subnet = { gateway: null, vlanId: null, location: null, customFields }
     return { type: 'subnet.create', ...fields, tags: tagsFromInput(input) ?? [], subnet }
   },
-  update: (network, input) => {
+  update: (network, input, context) => {
     const { prefix } = input
     if (prefix !== undefined && formatCidr(prefix) !== formatCidr(network))
       throw new WrongFields({
         prefix: ['The prefix cannot be changed; delete this aggregate and create another.'],
       })
-    return [updateCommand(network, input)]
+    return [updateCommand(context.reads.network(network.id) as Network, input, context)]
   },
   remove: (id, ifRevision, context) => {
-    const network = findAggregate(id, context)
-    if (network === null) throw notFound(NOUN)
+    const network = context.reads.network(id)
+    if (network === null || !isAggregate(network)) throw notFound(NOUN)
     const wasCreatedAsAggregate = isMadeAsAggregate(network.subnet?.customFields)
     if (wasCreatedAsAggregate && context.reads.figures(id)?.allocated === 0n)
       return { type: 'network.delete', id, ifRevision }
     const tags = tagsAfter(network.tags, {}, { rir: null }) ?? []
     return { type: 'network.update', id, ifRevision: ifRevision ?? network.revision, set: { tags } }
   },
-  fromResult: expectNetwork,
+  fromResult: result => asAggregate(expectNetwork(result)),
   // Another request has just created the network.
   outdatedIf: 'subnet-exists',
 })
 
 function findAggregate(id: number, { reads }: Context): Network | null {
   const network = reads.network(id)
-  return network !== null && isAggregate(network) ? network : null
+  return network !== null && isAggregate(network) ? asAggregate(network) : null
 }
 
-function isAggregate({ vrfId, tags }: Network): boolean {
-  return vrfId === DEFAULT_VRF_ID && tagValue(tags, 'rir') !== null
+/** The network with the aggregate's fields in place of the prefix's. It is only for showing and filtering. */
+function asAggregate(network: Network): Network {
+  if (network.aggregate === undefined) return network
+  const { description, tags, customFields } = aggregateOf(network)
+  const rir = network.tags.filter(tag => tag.startsWith('rir='))
+  const unset = { gateway: null, vlanId: null, vlanClaimId: null, location: null, createdBy: null }
+  return { ...network, description, tags: [...tags, ...rir], subnet: { ...unset, customFields } }
 }
 
-function updateCommand(
+function updateCommand(network: Network, input: Input, context: Context): Command {
+  const { id, revision: ifRevision } = network
+  const hasPrefixFields =
+    network.aggregate !== undefined || !isMadeAsAggregate(network.subnet?.customFields)
+  if (!hasPrefixFields || !storesNetboxFields(context)) return sharedUpdateCommand(network, input)
+  const old = isAggregate(network) ? aggregateOf(network) : NO_AGGREGATE_FIELDS
+  const tags = tagsAfter(network.tags, {}, { rir: input.rir })
+  const set = { aggregate: aggregateText(fieldsAfter(old, input)), ...(tags && { tags }) }
+  return { type: 'subnet.update', id, ifRevision, set }
+}
+
+function fieldsAfter(old: AggregateFields, input: Input): AggregateFields {
+  const { description = old.description } = input
+  return {
+    description: description || null,
+    tags: tagsAfter(old.tags, input)?.filter(tag => !isLabelRemoval(tag)) ?? old.tags,
+    customFields: newCustomFields({ ...old.customFields, ...customFieldsFromInput(input) }),
+  }
+}
+
+function sharedUpdateCommand(
   { id, revision: ifRevision, tags: oldTags }: Network,
   input: Input,
 ): Command {

@@ -4,16 +4,28 @@
 
 import { Type } from '@sinclair/typebox'
 import {
+  ANY_NETWORK,
+  aggregateOf,
+  aggregateText,
   type Cidr,
   type Command,
   type CustomFieldChanges,
+  DEFAULT_VRF_ID,
   DEFAULT_VRF_NAME,
   formatAddress,
   formatCidr,
+  hasOnlyAggregate,
+  isAggregate,
   type Network,
   parseCidr,
 } from '../../../../ledger/index.js'
-import { isFailure, networkStatuses, statusOf, tagsAfter } from '../../../../lib/index.js'
+import {
+  isFailure,
+  isMadeAsAggregate,
+  networkStatuses,
+  statusOf,
+  tagsAfter,
+} from '../../../../lib/index.js'
 import { hasGroups, networksOverlapping } from '../../../../service/index.js'
 import { newCustomFields } from '../../../commands/address-facts.js'
 import { expectNetwork } from '../../../commands/submit.js'
@@ -30,7 +42,8 @@ import {
   prefixFilter,
   presentFamily,
 } from '../cidr-fields.js'
-import type { Context } from '../context.js'
+import { type Context, storesNetboxFields } from '../context.js'
+import { WrongFields } from '../errors.js'
 import { choice, flag, presentChoice, readOnlyField } from '../fields.js'
 import { byStatus, familyFilter } from '../lists/field-filters.js'
 import { byFlag, byNumber, byPredicate, type FilterTable } from '../lists/filters.js'
@@ -47,6 +60,7 @@ import {
   scopeFields,
   scopeFilters,
 } from '../tag-references.js'
+import { impliedScope, scopeSiteAfter } from './prefix-scope.js'
 import { presentVrf, requestedVrfIds, vrfField, vrfFilters } from './vrf-references.js'
 
 export const prefixFields = {
@@ -106,17 +120,14 @@ export const prefixKind = defineKind({
   fields: prefixFields,
   brief: ['family', 'prefix', '_depth'],
   filters,
-  clearedByPut: ['scope_type', 'scope_id', 'site'],
+  impliedChanges: impliedScope,
   find: (id, { reads }) => {
     const network = reads.network(id)
-    return network?.isOutside ? null : network
+    return network?.isOutside ? null : asPrefix(network)
   },
   defaultSortKey: network => cidrSortKey(network.vrfId, network),
-  all: candidates,
-  count: ({ call, reads }) =>
-    hasGroups(call.access)
-      ? reads.vrfs().reduce((sum, { id }) => sum + reads.plan.networkCount(id), 0)
-      : null,
+  all: async (context, listFilters) => prefixesAmong(await candidates(context, listFilters)),
+  count: context => (hasGroups(context.call.access) ? prefixCount(context) : null),
   common: network => ({
     display: formatCidr(network),
     description: network.description,
@@ -146,9 +157,14 @@ export const prefixKind = defineKind({
       _depth: nesting?.above ?? 0,
     }
   },
-  create: input => createPrefixCommand(input, { cidr: formatCidr(input.prefix as Cidr) }),
+  create: createCommand,
   update: updateCommands,
-  remove: (id, ifRevision) => ({ type: 'network.delete', id, ifRevision }),
+  remove: (id, ifRevision, context) => ({
+    type: 'network.delete',
+    id,
+    ifRevision,
+    ...(storesNetboxFields(context) && { keepsAggregate: true }),
+  }),
   fromResult: expectNetwork,
   refusalErrors: refusal => {
     if (refusal.code === 'network-exists' || refusal.code === 'subnet-exists')
@@ -157,10 +173,49 @@ export const prefixKind = defineKind({
   },
 })
 
+function asPrefix(network: Network | null): Network | null {
+  return network !== null && hasOnlyAggregate(network) ? null : network
+}
+
+/** An array stays one, because a list expects any other iterable to be sorted. */
+function prefixesAmong(networks: Iterable<Network | null>): Iterable<Network | null> {
+  function* lazily(): Generator<Network | null> {
+    for (const network of networks) yield asPrefix(network)
+  }
+  return Array.isArray(networks) ? networks.map(asPrefix) : lazily()
+}
+
+function prefixCount({ reads }: Context): number {
+  const networks = reads.vrfs().reduce((sum, { id }) => sum + reads.plan.networkCount(id), 0)
+  const aggregates = reads.plan.networksMatching({ ...ANY_NETWORK, tags: ['rir=*'] })
+  return networks - aggregates.filter(hasOnlyAggregate).length
+}
+
+/** A network that is only an aggregate so far becomes the prefix too. @throws WrongFields */
+function createCommand(input: Input, context: Context): Command | readonly Command[] {
+  const { reads } = context
+  const prefix = input.prefix as Cidr
+  const { exact } = reads.surroundings(input.vrf?.id ?? DEFAULT_VRF_ID, prefix, 0)
+  const old = exact?.subnet?.customFields
+  if (exact === null || !isMadeAsAggregate(old) || !sharesWithAggregate(exact, context))
+    return createPrefixCommand(input, { cidr: formatCidr(prefix) }, context)
+  const inherited = Object.keys(aggregateOf(exact).customFields).map(name => [name, null])
+  // What lies in the network inherits its tenant, and keeps it unless the request names another.
+  const hasContents = Boolean(reads.nesting(exact.id)?.below || reads.figures(exact.id)?.allocated)
+  const empty = { description: '', tags: [], ...(!hasContents && { tenant: null }) }
+  const custom_fields = { ...Object.fromEntries(inherited), ...input.custom_fields }
+  return updateCommands(exact, { ...empty, ...input, custom_fields }, context)
+}
+
+function sharesWithAggregate(network: Network, context: Context): boolean {
+  return isAggregate(network) && storesNetboxFields(context)
+}
+
 /** @param place a CIDR, or a parent and prefix length @throws WrongFields */
 export function createPrefixCommand(
   input: Input,
   place: Extract<Command, { type: 'network.create' }>['place'],
+  context: Context,
 ): Command {
   const create = {
     type: 'network.create',
@@ -174,10 +229,13 @@ export function createPrefixCommand(
   const set = { ...builtIn, customFields: newCustomFields(customFields) }
   const { allUsable = false, vlanClaimId, ...facts } = set
   const subnet = { gateway: null, vlanId: null, location: null, ...facts }
-  return { ...create, allUsable, subnet, ...(vlanClaimId ? { vlanClaimId } : {}) }
+  const scopeSite = scopeSiteAfter(null, input, context)
+  const optional = { ...(vlanClaimId ? { vlanClaimId } : {}), ...(scopeSite ? { scopeSite } : {}) }
+  return { ...create, allUsable, subnet, ...optional }
 }
 
-function updateCommands(network: Network, input: Input): readonly Command[] {
+/** @throws WrongFields */
+function updateCommands(network: Network, input: Input, context: Context): readonly Command[] {
   const { id, revision: ifRevision, tags } = network
   const { prefix, vrf, description } = input
   // Only the first command checks the revision, because it changes that revision.
@@ -191,20 +249,39 @@ function updateCommands(network: Network, input: Input): readonly Command[] {
       ifRevision: commands.length > 0 ? null : ifRevision,
       vrf: vrf.name,
     })
+  const isShared = sharesWithAggregate(network, context)
+  const isOnlyAggregate = isMadeAsAggregate(network.subnet?.customFields)
+  if (isShared && !isOnlyAggregate && commands.length > 0)
+    throw new WrongFields({
+      __all__: [
+        'Unlike in NetBox, a prefix cannot leave the aggregate with its CIDR: delete the aggregate first.',
+      ],
+    })
+  const scopeSite = scopeSiteAfter(network, input, context)
   const newTags = tagsAfter(tags, tagFieldsOf(input), { role: input.role })
   const set = {
     ...subnetChangesOf(network, input),
     ...(description === undefined ? {} : { description: description || null }),
     ...(newTags === undefined ? {} : { tags: newTags }),
+    ...(scopeSite === undefined ? {} : { scopeSite }),
   }
   if (Object.keys(set).length > 0)
     commands.push({
       type: 'subnet.update',
       id,
       ifRevision: commands.length > 0 ? null : ifRevision,
-      set,
+      set: isShared ? apartFromAggregate(network, set) : set,
     })
   return commands
+}
+
+/** The aggregate keeps the fields that it shows now, and the network no longer exists only for it. */
+function apartFromAggregate(
+  network: Network,
+  set: Command<'subnet.update'>['set'],
+): Command<'subnet.update'>['set'] {
+  const customFields = { ...set.customFields, made_as: null }
+  return { ...set, customFields, aggregate: aggregateText(aggregateOf(network)) }
 }
 
 /** The fields stored as tags. The site comes from `scope_id`, or from `site` for older clients. */
