@@ -213,22 +213,25 @@ export { shellWord } from './shell-word.js'
 export { skippedText } from './skipped-text.js'
 export { firstAtOrAfter } from './sorted.js'
 export {
+  anyValueKeyOf,
+  anyValuePattern,
   DEFAULT_STATUS,
   type EntryKey,
   entryKeyOf,
   isLabelRemoval,
   isPlain,
+  matchesTagPattern,
   networkStatuses,
   type ReferenceKey,
   referencePaths,
   slugOf,
   statusOf,
+  tagKeyOf,
   tagsAfter,
   tagValue,
   unnamedLabels,
   withLabelRemovals,
 } from './tag-fields.js'
-export { anyValueKeyOf, anyValuePattern, matchesTagPattern, tagKeyOf } from './tag-patterns.js'
 export { fillTemplate, type Placeholders } from './template.js'
 export { timestamp } from './timestamp.js'
 export {
