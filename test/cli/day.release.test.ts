@@ -161,7 +161,8 @@ t.test('zones and grants follow as answered, and the preview is that of the answ
   await post('/api/v1/grants', { user: 'anna', level: 'view', scope })
   const resize = 'network resize 10.7.0.0/24 10.7.0.0/23'
   for (const [flags, expected] of [
-    ['--dry-run', /leave .* zones.*\n {2}leave .* grant/],
+    ['--dry-run', /carry .* zones.*\n {2}leave .* grant/],
+    ['--leave-zones --dry-run', /leave .* zones.*\n {2}leave .* grant/],
     ['--carry zones --dry-run', /carry .* zones.*\n {2}leave .* grant/],
     ['--carry --dry-run', /carry {3}\d zones.*\n {2}carry {3}1 grant/],
     ['--carry zones,grants --dry-run', /carry {3}\d zones.*\n {2}carry {3}1 grant/],
@@ -175,7 +176,6 @@ t.test('zones and grants follow as answered, and the preview is that of the answ
 
   const asked = async (grants: string, goOn: string, meanwhile?: string) => {
     const terminal = new Terminal(resize.split(' '), { environment })
-    await terminal.answer('Shall the zones follow?', 'y\r')
     await terminal.answer('Shall the grants follow?', `${grants}\r`)
     await terminal.answer('Go on?', goOn)
     if (meanwhile !== undefined) await cli(meanwhile)

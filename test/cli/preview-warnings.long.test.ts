@@ -26,8 +26,7 @@ const WARNING_CASES: { readonly [line: string]: RegExp } = {
   'release dns-1 erp-1': /erp\.corp\.example/,
   'site delete berlin --with-contents': /10\.20\.20\.0\/24/,
   'network delete 10.10.10.0/24 --with-contents': /erp\.corp\.example/,
-  'network delete 10.10.0.0/16': /10\.10\.10\.0\/24/,
-  'network move 10.10.10.0/24 lab': /corp\.example/,
+  'network move 10.10.10.0/24 lab --leave-zones': /corp\.example/,
   'dhcp set 10.20.20.0/24 --dns 10.20.20.177': /10\.20\.20\.177/,
 }
 

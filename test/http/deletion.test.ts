@@ -10,7 +10,7 @@ t.test('deletion', async t => {
   await make('networks', { cidr: '10.1.9.0/24' })
   await make('allocations', { ip: '10.1.2.5' })
 
-  await t.test('a plain dry run names the networks that would lose their site', async t => {
+  await t.test('a plain dry run has its warnings in a header', async t => {
     const warnings = async (): Promise<unknown> => {
       const { json, headers } = await admin('DELETE networks/net-2?dry_run=true')
       t.same(
@@ -20,8 +20,6 @@ t.test('deletion', async t => {
       )
       return JSON.parse(headers.get('ipam-warnings') ?? '[]')
     }
-    t.has(await warnings(), [{ details: { site: 'Bad Ems', count: 1, names: '10.1.2.0/24' } }])
-    await admin('PATCH networks/net-1', { site: 'Bad Ems' })
     t.same(await warnings(), [
       {
         code: 'grants-shrink',
@@ -30,7 +28,6 @@ t.test('deletion', async t => {
         details: { count: 1, names: 'anna: 10.1.0.0/16' },
       },
     ])
-    await admin('PATCH networks/net-1', { site: null })
   })
 
   await t.test('a dry run says whether the deletion can be undone', async t => {

@@ -56,7 +56,7 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
   const visit = (path: string) => page.goto(`${url}/ui/${path}`)
   const effects = page.locator('.effects')
   const carryBoth = async (): Promise<void> => {
-    await tick(page, /Also update \d+ DNS zones/)
+    await page.getByRole('checkbox', { name: /Also update \d+ DNS zones/, checked: true }).waitFor()
     await tick(page, /Also update the grant/)
   }
   const resize = async (): Promise<void> => {

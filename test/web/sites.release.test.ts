@@ -157,15 +157,6 @@ t.test('two sites', { skip: noBrowser || needs('dig').skip }, async t => {
     t.equal(copied, `${node.url}/api/v1/export?format=list&site=munich&empty=comment`)
   })
 
-  await t.test('deleting an empty parent warns that its subnets lose their site', async t => {
-    await visit(`networks/${ids.get('10.2.0.0/16')}`)
-    await button(page, 'Edit 10.2.0.0/16').click()
-    await button(page, 'Delete').click()
-    // The text of a warning is loaded after the preview appears.
-    const warning = page.locator('.effects').getByText('site munich')
-    t.match(await warning.textContent(), /10\.2\.10\.0\/24.*site munich/)
-  })
-
   await t.test('a grant offers the rest of the site', async t => {
     const anna = { username: 'anna', email: 'anna@example.com', role: 'member' }
     await world.post('api/users', { ...anna, password: PASSWORD })

@@ -42,7 +42,7 @@ function planned(...more: Command[]): World {
 const host = (networkId: number, hostname: string, ip?: string) =>
   allocate(networkId, ip === undefined ? { count: 1 } : { ip }, { hostname })
 const move = (id: number, vrf: string) =>
-  ({ type: 'network.move', id, vrf, ifRevision: null }) as const
+  ({ type: 'network.move', leavesZones: true, id, vrf, ifRevision: null }) as const
 
 t.test('a host name is published by the table of cases', async t => {
   const long = `${'a'.repeat(63)}.`.repeat(4)

@@ -143,7 +143,10 @@ export class LimitJudge {
         this.#enders.get(`network ${networkId}`) === caller.id
       const isGivenBack =
         userId !== caller.id && (this.#enders.get(name) === caller.id || isInOwnDeletion)
-      if (known.has(key) || terms.length === 0 || isGivenBack) continue
+      // A former gateway belongs to nobody, and anybody may allocate it by its address.
+      const [, reservationId = 0] = /^reservation (\d+)/.exec(key) ?? []
+      const isFormerGateway = this.reads.reservation(Number(reservationId))?.isFormerGateway
+      if (known.has(key) || terms.length === 0 || isGivenBack || isFormerGateway) continue
       const hasRoom = (term: LimitedTerm): boolean => {
         const { scope, addressesMax } = term
         // What another grant may have allowed in the same entry is not held against this one.
