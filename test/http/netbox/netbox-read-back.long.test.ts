@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
 import { ipam } from '../../support/command-line.js'
+import { startImportServer } from '../../support/import-server.js'
 import { t } from '../../support/tap.js'
 import type { Reply } from '../harness.js'
 import { startNetBox } from './netbox.js'
@@ -153,7 +154,7 @@ t.test('a subnet keeps the tenant of a deleted prefix whose aggregate stays', as
 })
 
 t.test('an export brings aggregates and kept masks to another cluster', async t => {
-  const [from, to] = [await start(t), await start(t)]
+  const from = await start(t)
   const rir = (await from.send('POST', 'ipam/rirs/', { name: 'Private' })).id
   await from.send('POST', 'ipam/prefixes/', { prefix, description: 'Campus' })
   await from.send('POST', 'ipam/aggregates/', { prefix, rir, description: 'RFC 1918, "B"' })
@@ -162,16 +163,13 @@ t.test('an export brings aggregates and kept masks to another cluster', async t 
   const { text } = await from.netbox.callNativeApi('GET', 'export?format=csv')
   const file = join(t.testdir(), 'plan.csv')
   writeFileSync(file, text)
-  const { url, token } = to.netbox
-  const { code, err } = await ipam(['import', file, '--restore', '--yes', '--server', url], {
-    IPAM_API_TOKEN: token,
-  })
+  const { url } = (await startImportServer(t)).harness
+  const { code, err } = await ipam(['import', file, '--yes', '--server', url])
   t.equal(code, 0, err)
-  t.match(await to.send('GET', 'ipam/aggregates/'), { results: [{ description: 'RFC 1918, "B"' }] })
-  t.match(await to.send('GET', `ipam/prefixes/?prefix=${prefix}`), {
-    results: [{ description: 'Campus' }],
-  })
-  t.match(await to.send('GET', 'ipam/ip-addresses/'), { results: [{ address: '172.16.0.5/12' }] })
+  const list = async (path: string) => (await fetch(`${url}/api/ipam/${path}`)).json()
+  t.match(await list('aggregates/'), { results: [{ description: 'RFC 1918, "B"' }] })
+  t.match(await list(`prefixes/?prefix=${prefix}`), { results: [{ description: 'Campus' }] })
+  t.match(await list('ip-addresses/'), { results: [{ address: '172.16.0.5/12' }] })
 })
 
 t.test('a cluster at the previous command version still serves these writes', async t => {
