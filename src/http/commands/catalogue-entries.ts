@@ -77,7 +77,8 @@ export function repeatsDefinedName(
 
 export function entryWithId(id: number, key: EntryKey, context: Context): CatalogueEntry | null {
   if (id >= IMPLICIT_ID_BASE) {
-    const [entry = null] = implicitEntries(key, context, tag => idFrom(tag) === id)
+    // The first edit gives an implicit entry a definition with another id. Clients may have stored the implicit id.
+    const [entry = null] = allEntriesOf(key, context, tag => idFrom(tag) === id)
     return entry
   }
   const tag = context.reads.catalogue().tag(id)

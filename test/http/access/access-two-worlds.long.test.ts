@@ -375,6 +375,8 @@ const counters: readonly (readonly [RegExp, string])[] = [
   [/("(?:\w+_)?(?:id|revision|serial)(?<!vlan_id)":)"?\d[\d.:-]*"?/g, '$1#'],
   [/(\/api\/[a-z/-]+\/)\d+/g, '$1#'],
   [/\b(id:?|revision|found at|hostmaster\.localhost\.) \d[\d.:-]*/gi, '$1 #'],
+  // The id in an export's stamp.
+  [/\b(\w{5})-\d+-((?:\w{6})+)\b/g, '$1-#-$2'],
   // Only if it repeats the cursor in `Link`.
   [/(cursor=([\w.-]+)[&>].*?"ipam-next-cursor",")\2"/g, '$1#"'],
   [/\b(cursor|after|start|\w+_id|revision)=[\w%.-]+/g, '$1=#'],

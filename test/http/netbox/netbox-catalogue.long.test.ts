@@ -96,3 +96,14 @@ t.test('tags set through /api/v1 appear as NetBox objects without being defined'
     json: { tenant: { name: 'Big Corporation' } },
   })
 })
+
+t.test('the id of a tenant without a definition still works after its first edit', async t => {
+  const netbox = await startNetBox(t)
+  await netbox.callNativeApi('POST', 'networks', { cidr: '10.20.0.0/24', tenant: 'acme' })
+  const [{ id }] = (await netbox.callNetBoxApi('GET', 'tenancy/tenants/')).json.results
+  const path = `tenancy/tenants/${id}/`
+  for (const description of ['First', 'Second'])
+    t.match(await netbox.callNetBoxApi('PATCH', path, { description }), { json: { description } })
+  const prefix = await netbox.create('ipam/prefixes/', { prefix: '10.21.0.0/24', tenant: id })
+  t.match(prefix.tenant, { slug: 'acme' })
+})

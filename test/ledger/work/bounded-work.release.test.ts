@@ -46,7 +46,8 @@ const capped: readonly (readonly [commands: RegExp, source: RegExp, limit: strin
     '65,536 under own_only',
   ],
   [
-    /^(grant\.|team\.|user\.|(vrf|zone|number-pool)\.delete|transaction)/,
+    // A network's grants end with it, and the rights of their holders are then built again.
+    /^(grant\.|team\.|user\.|(vrf|zone|number-pool|network)\.delete|network\.(move|resize)|transaction)/,
     /^grants in/,
     '50,000 grants',
   ],

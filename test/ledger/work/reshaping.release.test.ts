@@ -46,11 +46,12 @@ async function start(t: Test) {
     )
   const run = (command: Command) => timed(command.type, () => state.execute(command, ADMIN))
   const written = () => Number(state.db.prepare('SELECT total_changes()').pluck().get())
-  return { draw, fill, preview, run, written }
+  const grants = () => state.ledger.identities().grants()
+  return { draw, fill, preview, run, written, grants }
 }
 
 t.test('very many users, tokens and grants', async t => {
-  const { draw, fill, preview, run } = await start(t)
+  const { draw, fill, preview, run, grants } = await start(t)
   const users = 9999
   const grant = (n: number, cidr: string): Command => ({
     ...GRANT,
@@ -60,9 +61,9 @@ t.test('very many users, tokens and grants', async t => {
   })
   fill(users, n => ({ type: 'service-account.create', username: `user${n}`, role: 'member' }))
   fill(users, n => narrowedToken(draw, 2 + n, [scopeOn(OLD)]))
-  fill(2000, n => grant(n, OLD))
+  fill(1000, n => grant(n, OLD))
   fill(47_000, n => grant(n, `${ipAt(n)}/32`))
-  const lose = { count: 4000, first: { length: 10 } }
+  const lose = { count: 2000, first: { length: 10 } }
   t.has(preview(resize(1, WIDER)), { impact: { access: { lose }, isComplete: true } })
 
   let checks = 0
@@ -77,10 +78,14 @@ t.test('very many users, tokens and grants', async t => {
   t.has(preview(split(1, 24)), { impact: { isComplete: false } })
   t.ok(checks < 1_000_000, 'not everybody is looked up in every part')
 
+  fill(1000, n => grant(1000 + n, OLD))
   t.has(preview({ ...resize(1, WIDER), carry }), { impact: { access: { gain: { count: 2000 } } } })
   t.has(run({ ...resize(1, WIDER), carry }), { ok: true })
   fill(100, n => grant(2000 + n, WIDER))
   t.has(run({ ...move(1, 'red'), carry }), { refusal: { code: 'too-many-rows' } })
+  t.has(run(move(1, 'red')), { refusal: { code: 'too-many-grant-changes' } })
+  const wider = grants().filter(({ scope }) => scope.cidr === WIDER)
+  fill(1100, n => ({ type: 'grant.delete', id: wider[n]?.id ?? 0 }))
   t.has(run(move(1, 'red')), { ok: true })
   const steps = Array.from({ length: 100 }, (_, n) => move(1, n % 2 ? 'red' : 'default'))
   t.has(run({ type: 'transaction', steps }), { ok: true })

@@ -20,7 +20,7 @@ import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
 import type { Network, SubnetFacet } from '../../core/entities.js'
 import { resolveVrfCidr, type VrfCidr } from '../../core/vrf-cidr.js'
-import { LINK_LOCAL_VERSION } from '../../declarations/command-versions.js'
+import { LINK_LOCAL_VERSION, READ_BACK_VERSION } from '../../declarations/command-versions.js'
 import { type Address, formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { isLinkLocalGateway } from '../../space/address/link-local.js'
@@ -298,7 +298,9 @@ function checkVlan(vlanId: number | null): Refused | null {
     : invalid('vlan_id', vlanId, because('whole-number-between', { min: 1, max: VLAN_ID_MAX }))
 }
 
-/** The network's own, or else an empty one. */
+/** The network's own, or else an empty one. A user who only edits a network does not become its creator. */
 export function facetOf(context: CommandContext, network: Network): SubnetFacet {
-  return network.subnet ?? newFacet(context, NO_FACTS, null)
+  if (network.subnet !== null) return network.subnet
+  const facet = newFacet(context, NO_FACTS, null)
+  return context.version < READ_BACK_VERSION ? facet : { ...facet, createdBy: null }
 }

@@ -38,10 +38,22 @@ import { dayField, dayText } from '../times.js'
 
 const NOUN = 'Aggregate'
 
+const rirField = referenceField('rir')
+/** A network is an aggregate only while it has an RIR, so removing the RIR would delete the aggregate. */
+const requiredRirField: typeof rirField = {
+  ...rirField,
+  isRequired: true,
+  read: (value, context) => {
+    const rir = rirField.read(value, context)
+    if (rir === null) throw new WrongValue('This field may not be null.')
+    return rir
+  },
+}
+
 const fields = {
   family: familyField,
   prefix: cidrField,
-  rir: { ...referenceField('rir'), isRequired: true },
+  rir: requiredRirField,
   tenant: referenceField('tenant'),
   date_added: dayField,
 }
