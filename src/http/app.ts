@@ -95,6 +95,11 @@ export class App {
     return this.service.nowMs()
   }
 
+  /** The cluster's command version, as far as this node has applied the log. */
+  commandVersion(): number {
+    return this.service.nodeView.reads.cluster()?.commandVersion ?? 1
+  }
+
   /** Every readiness check, the HTTP server's own first; `why` is null if it passes. */
   readiness(): { readonly name: string; readonly why: string | null }[] {
     const draining = this.draining ? 'the server is closing' : null

@@ -61,7 +61,7 @@ export function permanenceOf(body: {
 
 /** Until an upgrade is final, `permanent` cannot enter the log, and the request is served as it was before. */
 export function withKnownPermanence(call: Call, command: Command): Command {
-  const version = call.app.service.nodeView.reads.cluster()?.commandVersion ?? 1
+  const version = call.app.commandVersion()
   if (version >= HOLDER_REQUEST_VERSION) return command
   const without = ({
     permanent: _,

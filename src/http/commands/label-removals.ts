@@ -7,7 +7,7 @@ type Edit = { readonly set?: { readonly tags?: readonly string[] } }
 
 /** Leaves the removals out for such a cluster, where a label is removed by omitting it. */
 export function withKnownRemovals(call: Call, command: Command): Command {
-  const version = call.app.service.nodeView.reads.cluster()?.commandVersion ?? 1
+  const version = call.app.commandVersion()
   if (version >= KEPT_LABELS_VERSION) return command
   if (command.type !== 'transaction') return withoutRemovals(command)
   return { ...command, steps: command.steps.map(withoutRemovals) }

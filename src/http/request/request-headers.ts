@@ -73,7 +73,7 @@ export function idempotencyOf(call: Call, scope: string, body: unknown): Idempot
  */
 function comparedQuery({ app }: Call, search: string): string {
   if (search === '') return ''
-  const version = app.service.nodeView.reads.cluster()?.commandVersion ?? 1
+  const version = app.commandVersion()
   if (version < RETRY_QUERY_VERSION) return ''
   const parameters = new URLSearchParams(search)
   parameters.sort()

@@ -177,7 +177,7 @@ const exceptions: { readonly [reason: string]: (change: Change, write: Accepted)
     isReshape(write) && EXTENT_FIELD.test(field),
   'a merge ends the second network, and gives its values to the first': (change, write) => {
     const { row, field, before } = change
-    const isMergedAway = field === 'exists' && row.name.startsWith('network ')
+    const isMergedAway = field === 'exists' && /^(?:network|aggregate) /.test(row.name)
     const isGained = row.name === write.target && before === undefined
     return write.path.endsWith('/merge') && (isMergedAway || isGained)
   },

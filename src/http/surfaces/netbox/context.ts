@@ -21,5 +21,5 @@ export function urlOf({ api }: Context, path: string, id: number): string {
 
 /** False during an upgrade, while the cluster cannot yet store an aggregate's own fields or which field set a site. */
 export function storesNetboxFields({ call }: Context): boolean {
-  return (call.app.service.nodeView.reads.cluster()?.commandVersion ?? 1) >= READ_BACK_VERSION
+  return call.app.commandVersion() >= READ_BACK_VERSION
 }

@@ -1,5 +1,5 @@
 // Normalizes tags to `key` or `key=value`, with each key at most once.
-import { because, isLabelRemoval, unnamedLabels } from '../../../lib/index.js'
+import { because, isLabelRemoval, tagKeyOf, unnamedLabels } from '../../../lib/index.js'
 import { KEPT_LABELS_VERSION } from '../../declarations/command-versions.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused } from '../decision.js'
@@ -40,7 +40,7 @@ export function changeTags(
   if (tags === undefined || context.version < KEPT_LABELS_VERSION) return readTags(tags ?? old)
   if (context.isUndoOrImport) return readTags(tags)
   // A plain tag such as `site` can also be written as `site=`, so that spelling does not remove it.
-  const named = tags.filter(tag => !isLabelRemoval(tag) || old.includes(keyOfTag(tag)))
+  const named = tags.filter(tag => !isLabelRemoval(tag) || old.includes(tagKeyOf(tag)))
   const wanted = [...named, ...unnamedLabels(old, tags)]
   // A client that sends the plain tags back unchanged must not reorder the list, which would count as a change.
   const isUnchanged =
@@ -58,9 +58,5 @@ export function withFormerLabels(
 ): readonly string[] {
   return version < KEPT_LABELS_VERSION
     ? tags
-    : [...tags, ...unnamedLabels(old, tags).filter(label => !tags.includes(keyOfTag(label)))]
-}
-
-export function keyOfTag(tag: string): string {
-  return tag.split('=', 1)[0] ?? tag
+    : [...tags, ...unnamedLabels(old, tags).filter(label => !tags.includes(tagKeyOf(label)))]
 }

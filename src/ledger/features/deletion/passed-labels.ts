@@ -1,7 +1,6 @@
 // Recognizes and undoes the changes with which a deletion gave its inner networks the labels that they had inherited.
 
-import { isFailure, tagValue } from '../../../lib/index.js'
-import { keyOfTag } from '../../core/catalogue/tags.js'
+import { isFailure, tagKeyOf, tagValue } from '../../../lib/index.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Change } from '../../core/history/change.js'
 import { deepEqual } from '../../core/no-change.js'
@@ -58,7 +57,7 @@ function onlyAddsLabels({ action, before, after }: Change): boolean {
   if (action !== 'network.updated' || !deepEqual(before, after, EDITED_FIELDS)) return false
   const old = tagsOf(before)
   const added = tagsOf(after).slice(old.length)
-  const areLabels = added.every(tag => PASSED_KEYS.some(key => key === keyOfTag(tag)))
+  const areLabels = added.every(tag => PASSED_KEYS.some(key => key === tagKeyOf(tag)))
   return added.length > 0 && areLabels && deepEqual([...old, ...added], tagsOf(after))
 }
 

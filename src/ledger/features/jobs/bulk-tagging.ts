@@ -1,8 +1,8 @@
 // Tags many regions or hosts: the request is checked once, then each resource succeeds or fails by itself. A `TagWork`
 // says what to do (add, remove or replace which tags), and a `TagItem` names one resource.
 
-import { because, isFailure, withLabelRemovals } from '../../../lib/index.js'
-import { keyOfTag, readTags } from '../../core/catalogue/tags.js'
+import { because, isFailure, tagKeyOf, withLabelRemovals } from '../../../lib/index.js'
+import { readTags } from '../../core/catalogue/tags.js'
 import { changeAllocation } from '../../core/claims/allocation-changes.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { invalid, type Refused, refuse } from '../../core/decision.js'
@@ -80,10 +80,10 @@ function retag(
 /** An added tag replaces the one with the same key in place, or is appended. */
 function tagsAfter(before: readonly string[], { operation, tags }: TagWork): readonly string[] {
   if (operation === 'replace') return tags
-  const byKey = new Map(before.map(tag => [keyOfTag(tag), tag]))
+  const byKey = new Map(before.map(tag => [tagKeyOf(tag), tag]))
   for (const tag of tags) {
-    if (operation === 'add') byKey.set(keyOfTag(tag), tag)
-    else byKey.delete(keyOfTag(tag))
+    if (operation === 'add') byKey.set(tagKeyOf(tag), tag)
+    else byKey.delete(tagKeyOf(tag))
   }
   return [...byKey.values()]
 }

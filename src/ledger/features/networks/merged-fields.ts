@@ -1,8 +1,7 @@
 // Works out the fields of a merged network. It takes each value that only some of the networks have, and the merge is
 // refused if two of them disagree.
 
-import { isFailure, statusOf } from '../../../lib/index.js'
-import { keyOfTag } from '../../core/catalogue/tags.js'
+import { isFailure, statusOf, tagKeyOf } from '../../../lib/index.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Refused, refuse } from '../../core/decision.js'
 import type { Network } from '../../core/entities.js'
@@ -38,8 +37,10 @@ export function withMergedFields(
   const anyFacet = nodes.find(({ network }) => network.subnet !== null)?.network.subnet ?? null
   const facet = merged.subnet ?? anyFacet
   const vlanClaimId = values.get('vlan') as number | undefined
+  const aggregate = values.get('aggregate') as string | undefined
   return {
     ...merged,
+    ...(aggregate !== undefined && { aggregate }),
     description: (values.get('description') as string | undefined) ?? merged.description,
     holdHours: (values.get('hold_hours') as number | undefined) ?? 0,
     tags: named(TAG).map(([, tag]) => String(tag)),
@@ -95,7 +96,8 @@ function valuesOf(context: CommandContext, network: Network): [string, Value | n
     ['hold_hours', network.holdHours || null],
     ['location', subnet?.location || null],
     ['description', network.description || null],
-    ...tags.map((tag): [string, Value] => [`${TAG}${keyOfTag(tag)}`, tag]),
+    ['aggregate', network.aggregate ?? null],
+    ...tags.map((tag): [string, Value] => [`${TAG}${tagKeyOf(tag)}`, tag]),
     ...Object.entries(subnet?.customFields ?? {}).map(([name, value]): [string, Value] => [
       `${CUSTOM_FIELD}${name}`,
       value,

@@ -69,6 +69,11 @@ t.test('a merge is refused if the networks disagree, and names the field', async
   t.equal(conflictOf({ vlanId: 1 }, { vlanId: 2 }), 'vlan_id')
   t.equal(conflictOf({ holdHours: 1 }, { holdHours: 2 }), 'hold_hours')
   t.equal(conflictOf({ customFields: { a: 1 } }, { customFields: { a: 2 } }), 'custom_fields.a')
+  const aggregate = (description: string) => ({
+    tags: ['rir=ripe'],
+    aggregate: JSON.stringify({ description, tags: [], custom_fields: {} }),
+  })
+  t.equal(conflictOf(aggregate('East'), aggregate('West')), 'aggregate')
 })
 
 t.test('a merged network takes the values that only the other has', async t => {

@@ -87,7 +87,7 @@ const confirmLogin = defineRoute({
     requireAccessToken(principal.kind)
     const { hint, hashHex } = join(body)
     // Until an upgrade is final, the field cannot enter the log. The ledger then marks the token when it becomes final.
-    const version = call.app.service.nodeView.reads.cluster()?.commandVersion ?? 1
+    const version = call.app.commandVersion()
     const { headers } = await submit(
       call,
       {

@@ -145,7 +145,7 @@ const ClusterStatus = view<Status>('ClusterStatus', {
     Type.Integer({
       description: 'Command version in use; every member must support it.',
     }),
-    ({ app }) => app.service.nodeView.reads.cluster()?.commandVersion ?? 1,
+    ({ app }) => app.commandVersion(),
   ],
   removed: [
     Type.Boolean({ description: 'This node was removed; the other fields are what it last knew.' }),

@@ -178,7 +178,7 @@ async function submitReshape(
 ): Promise<Answer> {
   const { carry = [] } = body
   // Until an upgrade is final, zones never follow by default.
-  const version = call.app.service.nodeView.reads.cluster()?.commandVersion ?? 1
+  const version = call.app.commandVersion()
   const leavesZones = body.leave_zones === true && version >= ZONES_FOLLOW_VERSION
   const command = {
     ...commandOf(await targetOf(call)),
