@@ -30,7 +30,8 @@ async function measureRoute(
   // The first request compiles schemas and statements, which is not counted.
   const first = await server.send(caller, 'GET', requests[0]?.url ?? '')
   if (caller === 'member' && first.status === 403) return []
-  if (first.next !== null) requests.push({ variant: 'next-page', url: first.next })
+  // The next page is requested early, because the other requests would evict what the node has cached for it.
+  if (first.next !== null) requests.splice(1, 0, { variant: 'next-page', url: first.next })
   await server.writeElsewhere()
   const measured: Measured[] = []
   for (const request of requests) {

@@ -18,7 +18,7 @@ const SIZE_ALIAS = '/api/v1/changes?size'
 /** Parameters that are measured together with another one. */
 const COMPANIONS: { readonly [name: string]: readonly string[] } = {
   value: ['field'],
-  format: ['site', 'domain'],
+  format: ['site', 'vrf', 'domain'],
   'format=reverse-zone': ['network', 'domain'],
   '/api/v1/allocations?vrf': ['ip'],
 }

@@ -18,7 +18,7 @@ import {
   zonesSeenBy,
 } from '../../../../service/index.js'
 import { hostNameRuleOf } from '../../../access/host-name-rule.js'
-import { type ApiError, invalidValueError, quoted } from '../../../answer/api-error.js'
+import { ApiError, invalidValueError, quoted } from '../../../answer/api-error.js'
 import { poolName } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
 import { withSignal } from '../../../call-signal.js'
@@ -125,8 +125,8 @@ export async function requireLabelsInOneVrf(
 }
 
 export function vrfNeeded({ name }: Vrf): ApiError {
-  const why = `this format covers one VRF, but the filter has matches in ${quoted(name)}; name that VRF, or ${DEFAULT_VRF_NAME}`
-  return invalidValueError('vrf', '', why)
+  const message = `This format covers one VRF, but the filter has matches in ${quoted(name)}. Name that VRF, or ${DEFAULT_VRF_NAME}, with vrf (--vrf).`
+  return new ApiError(400, 'invalid', message, { field: 'vrf' })
 }
 
 /** A family is the CIDR of all its addresses. @throws ApiError 400 */
