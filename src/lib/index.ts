@@ -155,6 +155,7 @@ export { lazy } from './lazy.js'
 export type { Log } from './log.js'
 export {
   aggregateMarker,
+  aggregateMarkerRemoval,
   builtInDetails,
   builtInFields,
   fieldRoleOf,

@@ -16,6 +16,7 @@ export const isMarkedRange = (fields: Fields): boolean => fields?.ip_range === t
 
 /** NetBox's API and import mark networks created as aggregates; that API deletes only those with their aggregate. */
 export const aggregateMarker = { made_as: 'aggregate' } as const
+export const aggregateMarkerRemoval = { made_as: null } as const
 export const isMadeAsAggregate = (fields: Fields): boolean => fields?.made_as === 'aggregate'
 
 /** NetBox's API and import mark the pools that they make for numbers without a group, and see no group in those. */

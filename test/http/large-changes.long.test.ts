@@ -37,7 +37,7 @@ t.test('a site is renamed once its hosts inherit the label', async t => {
   const { admin } = await startHeavy(t)
   for (const query of ['?dry_run=true', ''])
     t.match(await admin(`POST sites/bonn/rename${query}`, { name: 'kiel' }), tooLarge(/inherit/))
-  for (const id of ids.slice(0, 20)) await admin(`PATCH allocations/${id}`, { tags: [] })
+  for (const id of ids.slice(0, 20)) await admin(`PATCH allocations/${id}`, { tags: ['site='] })
   t.equal((await admin('POST sites/bonn/rename', { name: 'kiel' })).status, 200)
   t.same(await listed(admin, 'sites', 'slug'), ['kiel'])
 })

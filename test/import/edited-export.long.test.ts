@@ -154,7 +154,7 @@ t.test('an edit is applied although the same file moves its host into a new subn
   const subnet = { entry: 'network', vrf, network: '10.51.0.0/25' }
   importer.import(fileOf([subnet, ...edited(exported, 1)]), overwrite, here)
   t.strictSame(await importer.entries('&entries=address'), [
-    host(1, { network: subnet.network, description: 'text 1' }),
+    host(1, { network: subnet.network, description: 'text 1', custom_fields: { mask_length: 24 } }),
   ])
 })
 

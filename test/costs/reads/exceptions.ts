@@ -127,14 +127,13 @@ const unindexed: readonly Exception[] = [
     caller: 'admin',
     requests: {
       '/api/v1/networks/labels': 'plain',
-      '/api/v1/number-pools': 'site nearly_full',
+      '/api/v1/number-pools': 'nearly_full',
       '/api/v1/zones': 'sort',
       '/api/v1/dhcp/scopes': 'plain next-page',
-      '/api/v1/vlans': 'site',
       '/api/v1/sites/:name': 'plain',
       '/api/v1/grants': 'plain vrf cidr pool zone q without_network count next-page',
       '/api/v1/export': 'format site',
-      '/api/v1/export/warnings': 'format site',
+      '/api/v1/export/warnings': 'site',
       '/api/dcim/sites/': '* -id -offset -fields',
       '/api/ipam/vlan-groups/': '* -id -offset -fields',
       '/api/ipam/vlans/': 'plain offset brief fields omit next-page group group_id vid',
@@ -188,7 +187,7 @@ const unindexed: readonly Exception[] = [
       '/api/v1/export/warnings': 'q state expires_before',
       '/api/reports/inventory': 'status=reserved',
       '/api/ipam/ip-addresses/':
-        '* -q -id -tag -tag_id -tenant -tenant_id -address -parent -dns_name -role -cf_asset -dns_name__ic -plain -offset -brief -fields -omit -next-page -status -vrf_id',
+        '* -q -id -tag -tag_id -tenant -tenant_id -address -parent -dns_name -role -cf_asset -dns_name__ic -plain -offset -brief -fields -omit -next-page -status -vrf_id -prefix_id',
     },
   },
   {

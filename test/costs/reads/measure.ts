@@ -21,6 +21,8 @@ async function openCompany(sites: number): Promise<Company> {
   return { server, samples }
 }
 
+const INVENTORY_PATH = '/api/virtualization/virtual-machines/'
+
 async function measureRoute(
   { server, samples }: Company,
   route: Route,
@@ -30,8 +32,9 @@ async function measureRoute(
   // The first request compiles schemas and statements, which is not counted.
   const first = await server.send(caller, 'GET', requests[0]?.url ?? '')
   if (caller === 'member' && first.status === 403) return []
-  // The next page is requested early, because the other requests would evict what the node has cached for it.
-  if (first.next !== null) requests.splice(1, 0, { variant: 'next-page', url: first.next })
+  // The inventory caches a few lists for their next pages, and the requests with filters would evict this one.
+  const position = route.paths[0] === INVENTORY_PATH ? 1 : requests.length
+  if (first.next !== null) requests.splice(position, 0, { variant: 'next-page', url: first.next })
   await server.writeElsewhere()
   const measured: Measured[] = []
   for (const request of requests) {

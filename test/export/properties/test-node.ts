@@ -24,8 +24,9 @@ export class TestNode {
     readonly directory: string | null,
   ) {}
 
-  static empty(timeMs: number): Promise<TestNode> {
-    return TestNode.#start(null, timeMs)
+  /** @param clusterUuid another cluster needs one of its own, or it takes exports for its own */
+  static empty(timeMs: number, clusterUuid?: string): Promise<TestNode> {
+    return TestNode.#start(null, timeMs, clusterUuid)
   }
 
   static async withState({ bytes, timeMs }: EndState): Promise<TestNode> {
@@ -36,8 +37,17 @@ export class TestNode {
     return TestNode.#start(directory, timeMs)
   }
 
-  static async #start(directory: string | null, timeMs: number): Promise<TestNode> {
-    const gateway = await StoreGateway.open(directory ?? ':memory:', COMMAND_VERSION, timeMs)
+  static async #start(
+    directory: string | null,
+    timeMs: number,
+    clusterUuid?: string,
+  ): Promise<TestNode> {
+    const gateway = await StoreGateway.open(
+      directory ?? ':memory:',
+      COMMAND_VERSION,
+      timeMs,
+      clusterUuid,
+    )
     const harness = await new Harness(withClusterTime(gateway)).start()
     // Compiling the schemas would take longer than the properties.
     harness.openApiValidator = null

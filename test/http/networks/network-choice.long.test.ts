@@ -35,7 +35,8 @@ t.test('the list is filtered', async t => {
   const found = async (query: string) =>
     (await json(`GET /networks?${query}`)).map(({ id }: { id: string }) => id.slice(4)).join()
   for (const [query, ids] of Object.entries({
-    'tags=env': '3,8',
+    'tags=env': '',
+    'tags=env=*': '3,8',
     'tags=env=prod,b%C3%BCro': '3,4',
     'vlan_id=20': '3,7',
     'vlan_id=20&family=6': '7',
@@ -50,7 +51,7 @@ t.test('the list is filtered', async t => {
     t.equal(await found(query), ids, query)
   await api('PATCH /networks/net-3', { vlan_id: 21, tags: [] })
   t.same(
-    [await found('vlan_id=20'), await found('vlan_id=21'), await found('tags=env')],
+    [await found('vlan_id=20'), await found('vlan_id=21'), await found('tags=env=*')],
     ['7', '3', '8'],
   )
   for (const query of ['family=5', 'vlan_id=0', 'parent=berlin', 'status=old'])

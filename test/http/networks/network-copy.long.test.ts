@@ -220,7 +220,7 @@ t.test('our own export brings long and many settings back whole', async t => {
     options: Array.from({ length: 32 }, (_, at) => ({ code: 160 + at, hex: 'ab'.repeat(1024) })),
   })
   for (const format of ['json', 'csv']) {
-    const other = await TestNode.empty(node.nowMs)
+    const other = await TestNode.empty(node.nowMs, 'c-2')
     const body = await node.exportAs(format)
     const upload = await fetch(`${other.harness.url}/api/v1/imports`, { method: 'POST', body })
     await other.call('POST', `/api/v1/imports/${((await upload.json()) as Json).id}/apply`)

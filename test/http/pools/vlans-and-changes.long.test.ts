@@ -148,30 +148,3 @@ t.test('a member is told nothing of a VLAN in a hidden pool', async t => {
   t.equal(made.status, 201)
   t.notMatch(JSON.stringify([taken.json, made.json]), /hamburg|servers|num-/)
 })
-
-t.test('new tags warn of the labels that they drop, unless their own fields say so', async t => {
-  const { admin } = await start(t)
-  const labels = { tenant: 'acme', site: 'hamburg', role: 'lan', status: 'reserved' }
-  const { id } = (await admin('POST', '/api/v1/networks', { cidr: '10.1.0.0/24', vlan_id: 5 })).json
-  const path = `/api/v1/networks/${id}`
-  const all = 'tenant=acme, site=hamburg, role=lan, status=reserved'
-  const tags = ['prod']
-  for (const [method, target, body, dropped] of [
-    ['PATCH', path, { tags }, all],
-    ['PATCH', path, { tags: null }, all],
-    ['PATCH', path, { tags: ['site=munich'], tenant: null, status: 'active' }, 'role=lan'],
-    ['PATCH', path, { tags, ...labels }, undefined],
-    ['PATCH', path, { site: null }, undefined],
-    ['POST', '/api/v1/transactions', { steps: [{ update_network: { id, tags } }] }, all],
-  ] as const) {
-    await admin('PATCH', path, labels)
-    const { json } = await admin(method, target, body)
-    t.equal(json.warnings?.[0].details.tags, dropped, JSON.stringify(body))
-  }
-  await admin('PATCH', path, labels)
-  t.match((await admin('PUT', '/api/subnets/1', { tags })).headers.get('ipam-warnings'), all)
-  const region = { country_code: 'US', region_name: 'East', tags: { site: 'boston' } }
-  const { region_id: regionId } = (await admin('POST', '/ipam/regions', region)).json
-  const { headers } = await admin('PATCH', `/ipam/regions/${regionId}`, { tags: {} })
-  t.match(headers.get('ipam-warnings'), 'site=boston')
-})

@@ -185,7 +185,7 @@ t.test('search is limited to the fields that the query names', async t => {
     ['?q=web&fields=hostname', web],
     ['?q=web&fields=description,mac_address', []],
     ['?q=00:11:22&fields=mac_address', web],
-    ['?tags=env', web],
+    ['?tags=env=*', web],
     ['?tags=other,env=prod', web],
     ['?tags=env=test', []],
     ['?q=10.0.0&status=reserved', ['3 reserved null', '4 reserved null']],

@@ -134,7 +134,7 @@ t.test('lists are filtered, sorted and paged', async t => {
     ['?search=MAIN%20production', [2]],
     ['?search=10.', [3, 2, 1]],
     ['?search=nothing', []],
-    ['?tags=env,production', [2, 1]],
+    ['?tags=env=*,production', [2, 1]],
     ['?tags=env=prod', []],
   ] as const)
     t.strictSame(await idsOf(query), ids, query)

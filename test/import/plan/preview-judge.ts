@@ -125,11 +125,28 @@ function hasNowhereToReturn({ type, value }: Row, { before, after }: States): bo
 
 function effectsOf({ before, after }: States): Effect[] {
   const [old, now] = [before, after].map(
-    entries => new Map(entries.map(entry => [keyOf(entry), withoutDerived(entry)])),
+    entries => new Map(entries.map(entry => [keyOf(entry), entry])),
   ) as [Map<string, Fields>, Map<string, Fields>]
   return [...new Set([...old.keys(), ...now.keys()])]
-    .map(key => ({ from: old.get(key), to: now.get(key) }))
+    .map(key => {
+      const from = old.get(key)
+      const to = withoutKeptMask(now.get(key), from)
+      return { from: from && withoutDerived(from), to: to && withoutDerived(to) }
+    })
     .filter(({ from, to }) => !isDeepStrictEqual(from, to))
+}
+
+/** An entry that passes to a new network keeps its mask, which the export then spells out. */
+function withoutKeptMask(
+  entry: Fields | undefined,
+  former: Fields | undefined,
+): Fields | undefined {
+  if (entry === undefined || former === undefined || entry.network === former.network) return entry
+  const { custom_fields: { mask_length: mask, ...others } = {}, ...fields } = entry
+  const formerMask = former.custom_fields?.mask_length
+  const isKept = formerMask === undefined && String(former.network).endsWith(`/${mask}`)
+  if (!isKept) return entry
+  return Object.keys(others).length === 0 ? fields : { ...fields, custom_fields: others }
 }
 
 /** A new network takes in what lies there, which is no change of those things. */

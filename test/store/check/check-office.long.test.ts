@@ -258,7 +258,7 @@ t.test('an edited row is reported', async t => {
     [
       `INSERT INTO networks SELECT 9, vrf_id, family, ${ADDRESS_PREFIX}08', 29, description, tags, hold_hours,
          created_ms, updated_ms, revision, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL,
-         NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, NULL, NULL, NULL, NULL, NULL
+         NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL
        FROM networks WHERE id = 1`,
       'placement',
       /^Reservation 1 .* lies in the more specific network 10\.0\.0\.8\/29/,

@@ -204,9 +204,11 @@ function resolveEntry(value: unknown, key: EntryKey, context: Context): Catalogu
   const names = [reference.name, reference.slug].filter(name => typeof name === 'string')
   const entries =
     typeof id === 'number' ? [entryWithId(id, key, context)] : entriesOf(key, context, names)
+  // `entryWithId` also finds an entry by the id that it had before it was defined.
+  const compared =
+    typeof id === 'number' ? givenFields.filter(field => field !== 'id') : givenFields
   for (const entry of entries)
-    if (entry !== null && givenFields.every(field => entry[field] === reference[field]))
-      return entry
+    if (entry !== null && compared.every(field => entry[field] === reference[field])) return entry
   throw referenceNotFound(reference, givenFields)
 }
 

@@ -3,7 +3,7 @@ import { isFailure } from '../../../lib/index.js'
 import { type Place, placeOfNetwork } from '../../core/access/places.js'
 import { spanOf } from '../../core/access/touch.js'
 import { placeOf } from '../../core/access/touch-targets.js'
-import { readTags } from '../../core/catalogue/tags.js'
+import { changeTags } from '../../core/catalogue/tags.js'
 import { replaceReservation } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { StepCommand } from '../../core/commands.js'
@@ -55,7 +55,7 @@ export const carrierFinders: { readonly [Kind in CarrierKind]: Finder } = {
     const { details } = old
     // `reservation.update` is only for the holder and admins, so one reservation could block a manager's rename.
     const retag = (tags: readonly string[]): Decision => {
-      const parsed = readTags(tags)
+      const parsed = changeTags(context, details.tags, tags)
       if (isFailure(parsed)) return parsed
       const after = { ...old, details: { ...details, ...parsed }, revision: context.revision }
       replaceReservation(context, 'reservation.updated', old, after)

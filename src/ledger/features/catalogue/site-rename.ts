@@ -10,7 +10,7 @@ import { recordSiteChange } from '../../core/catalogue/site-changes.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
-import { SIZE_LIMIT_VERSION } from '../../declarations/command-versions.js'
+import { KEPT_LABELS_VERSION, SIZE_LIMIT_VERSION } from '../../declarations/command-versions.js'
 import { SITE_RENAME_OBJECTS_MAX } from './commands.js'
 import { carrierFinders } from './labelled-objects.js'
 import { updateTag } from './tag-catalogue.js'
@@ -80,7 +80,8 @@ function relabel(context: CommandContext, { from, relabels }: Rename): Refused |
       const belongsToSite = old === null ? kind === 'number-pool' : from.includes(old)
       if (!belongsToSite || old === value) continue
       const at = old === null ? tags.length : tags.indexOf(`site=${old}`)
-      const label = value === null ? [] : [`site=${value}`]
+      const removal = context.version < KEPT_LABELS_VERSION ? [] : ['site=']
+      const label = value === null ? removal : [`site=${value}`]
       const decision = carrier.retag(tags.toSpliced(at, 1, ...label))
       if (!decision.ok) return decision
     }

@@ -25,7 +25,7 @@ const SYMBOL_WORDS: Readonly<Record<string, string>> = {
   '¥': 'yen',
 }
 /** The `#` in `Lab #1` is only punctuation, and a hyphen is a symbol only as the sign of a number, as in `Floor -1`. */
-const SYMBOL = /[+*@%<>$£¥]|#(?! ?\d)|(?<=^| )-(?=\d)/g
+const SYMBOL = /[+*@%<>$\u00a3\u00a5]|#(?! ?\d)|(?<=^| )-(?=\d)/g
 
 export const labelKeys = ['tenant', 'site', 'role'] as const
 export type LabelKey = (typeof labelKeys)[number]

@@ -24,6 +24,7 @@ type Opposite = Extract<
 const PLACE_FIELDS: ReadonlySet<string> = new Set([
   'network_id',
   'vrf_id',
+  'kept_mask',
   'revision',
   ...SOURCE_FIELDS,
 ])

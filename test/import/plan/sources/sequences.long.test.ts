@@ -60,11 +60,14 @@ function ownedBy({ gateway }: Runner) {
   }
 }
 
-/** The entries that the source does not own, by place. The network that an address lies in may change. */
+/**
+ * The entries that the source does not own, by place. The network that an address lies in may change, and the
+ * export then shows the mask that it keeps.
+ */
 async function foreignEntries(runner: Runner): Promise<Map<string, object>> {
   const owned = ownedBy(runner)
   const foreign = new Map<string, object>()
-  for (const { network, ...entry } of await runner.exported()) {
+  for (const { network, custom_fields: _, ...entry } of await runner.exported()) {
     const place: string | undefined = entry.address ?? network
     const isOwned = owned.addresses.has(entry.address) || owned.networks.includes(place ?? '')
     if (place?.startsWith('192.168.') && !isOwned) foreign.set(place, entry)

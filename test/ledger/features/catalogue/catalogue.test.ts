@@ -359,7 +359,12 @@ t.test('a tag with a title cannot be deleted or renamed while it is in use', asy
   world.result(release(claim.id))
   world.ledger = world.reopened()
   t.strictSame(world.refusal(deletion('tag', 1)), { ...inUse, uses: 1 })
-  world.result({ type: 'network.update', id: 1, ifRevision: null, set: { tags: ['blue'] } })
+  world.result({
+    type: 'network.update',
+    id: 1,
+    ifRevision: null,
+    set: { tags: ['blue', 'tenant='] },
+  })
   t.strictSame([...world.ledger.tagUses().names()], ['blue'])
   world.result(deletion('tag', 1))
 })

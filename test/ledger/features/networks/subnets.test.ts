@@ -61,10 +61,10 @@ t.test('an update keeps omitted fields, and turns a plain network into a subnet'
   world.result({ type: 'user.bootstrap', username: 'eve', email: 'e@x.y', passwordHash: 'h' })
   world.network('10.0.0.0/24')
   const made = asUser(world, 1, updateSubnet(1, { location: 'Ulm' }))
-  t.match(made, { ok: true, result: { network: { subnet: { location: 'Ulm', createdBy: 1 } } } })
+  t.match(made, { ok: true, result: { network: { subnet: { location: 'Ulm', createdBy: null } } } })
   world.result(updateSubnet(1, { gateway: '10.0.0.1', vlanId: 9, description: 'd', tags: ['x'] }))
   const network = world.network(updateSubnet(1, { vlanId: null, customFields: { n: 1 } }))
-  const facet = { vlanId: null, location: 'Ulm', customFields: { n: 1 }, createdBy: 1 }
+  const facet = { vlanId: null, location: 'Ulm', customFields: { n: 1 }, createdBy: null }
   t.strictSame(network.subnet, { gateway: 0x0a000001n, ...facet, vlanClaimId: null })
   t.match(network, { description: 'd', tags: ['x'] })
   const mismatch = { code: 'revision-mismatch', expected: 3, actual: world.revision }

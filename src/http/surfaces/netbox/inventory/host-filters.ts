@@ -1,8 +1,7 @@
 // The filters of the host list: NetBox's filters for virtual machines, and a few of its filters for addresses.
 
 import { type Allocation, macsOf } from '../../../../ledger/index.js'
-import { statusOf } from '../../../../lib/index.js'
-import { findChoice } from '../../../request/filter-values.js'
+import { foldCase, statusOf } from '../../../../lib/index.js'
 import { addressFilter, macSpellings, parentFilter } from '../addresses/ip-addresses.js'
 import { byChoice } from '../lists/field-filters.js'
 import { eachValue, macText } from '../lists/filter-values.js'
@@ -69,8 +68,10 @@ export const hostFilters: FilterTable<NamedAddress> = {
   vrf: {
     ...byText(({ vrfId }, { reads }) => reads.vrf(vrfId)?.name ?? null),
     parse: (names, { reads }) => {
-      const known = reads.vrfs().map(({ name }) => name)
-      return names.map(name => findChoice(name, known) ?? name)
+      const byFoldedName = new Map(reads.vrfs().map(({ name }) => [foldCase(name), name]))
+      return names.map(
+        name => reads.vrfNamed(name)?.name ?? byFoldedName.get(foldCase(name.trim())) ?? name,
+      )
     },
   },
   mac_address: {

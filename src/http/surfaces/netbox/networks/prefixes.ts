@@ -20,6 +20,7 @@ import {
   parseCidr,
 } from '../../../../ledger/index.js'
 import {
+  aggregateMarkerRemoval,
   isFailure,
   isMadeAsAggregate,
   networkStatuses,
@@ -280,7 +281,7 @@ function apartFromAggregate(
   network: Network,
   set: Command<'subnet.update'>['set'],
 ): Command<'subnet.update'>['set'] {
-  const customFields = { ...set.customFields, made_as: null }
+  const customFields = { ...set.customFields, ...aggregateMarkerRemoval }
   return { ...set, customFields, aggregate: aggregateText(aggregateOf(network)) }
 }
 
