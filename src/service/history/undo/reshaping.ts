@@ -162,10 +162,16 @@ function hasNewContents(reads: Reads, { id, revision, after }: NetChange): boole
 
 function hasOnlyMoved({ entity, before, after }: NetChange): boolean {
   if (entity === 'network' || entity === 'zone' || before === null || after === null) return false
+  // An address whose only detail is its kept mask shows its other details as empty instead of omitting them.
+  const staysEmpty = (field: string): boolean => isEmpty(before[field]) && isEmpty(after[field])
   return (
     !wasMarkedByImport({ before, after }) &&
-    changedFields(before, after).every(field => PLACE_FIELDS.has(field))
+    changedFields(before, after).every(field => PLACE_FIELDS.has(field) || staysEmpty(field))
   )
+}
+
+function isEmpty(value: unknown = null): boolean {
+  return value === null || (typeof value === 'object' && Object.keys(value).length === 0)
 }
 
 function differs({ before, after }: NetChange, field: string): boolean {
