@@ -6,6 +6,7 @@ import {
   type Command,
   dhcpOf,
   isDhcpLease,
+  type Network,
   networkRange,
   type Outcome,
 } from '../../../src/ledger/index.js'
@@ -86,9 +87,17 @@ function stateOf({ reads }: Draw): unknown {
           details: { ...claim.details, promises: null, promisesAtMs: null },
         }
       : claim
+  const isInner = (network: Network): boolean =>
+    reads.surroundings(network.vrfId, network, 0).containing.length > 0
   const state = [
     networks.map(network => [
-      { ...network, creatorId: null, dhcp: dhcpOf(network) },
+      // An inner network is written when it gets the labels of its deleted parent, and again by the undo.
+      {
+        ...network,
+        creatorId: null,
+        dhcp: dhcpOf(network),
+        ...(isInner(network) && { updatedMs: 0 }),
+      },
       reads.plan.rangesOf(network.id),
       reads.plan.fullness(network.id),
       reads.plan

@@ -24,7 +24,7 @@ type KindRules<Value> = {
   /** Refuses former values that would do harm now. */
   readonly check?: (context: CommandContext, stored: Value) => Refused | null
   /** Refuses the references that now mean something else, and drops those that cannot be written. */
-  readonly relink?: (context: CommandContext, stored: Value) => Value | Refused
+  readonly relink?: (context: CommandContext, stored: Value, since: Moment) => Value | Refused
 }
 
 /** A step needs no touches, because it is checked like the command that it is. */
@@ -56,7 +56,7 @@ export function bringBack<Kind extends StoredKind, Value extends Stored[Kind]>(
     check?.(context, stored) ??
     null
   if (refused !== null) return refused
-  const relinked = (relink?.(context, stored) ?? stored) as (Value & WithTags) | Refused
+  const relinked = (relink?.(context, stored, since) ?? stored) as (Value & WithTags) | Refused
   if (isFailure(relinked)) return relinked as Refused
   return checkSites(context, relinked, since) ?? withCurrentSite(context, relinked, since)
 }

@@ -1,6 +1,7 @@
 // Handles the VLAN of a network that is brought back, if that VLAN was released or renumbered meanwhile. The network
 // then has only the bare VLAN id, which may belong to another VLAN by now.
 import { sees } from '../../core/access/touch.js'
+import type { Moment } from '../../core/catalogue/site-changes.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Refused, refuse } from '../../core/decision.js'
 import type { Network } from '../../core/entities.js'
@@ -12,11 +13,16 @@ import type { Stored } from './stored.js'
 
 type Link = { readonly claimId: number; readonly vlanId: number | null }
 
-export function withCheckedVlan(context: CommandContext, network: Network): Network | Refused {
+export function withCheckedVlan(
+  context: CommandContext,
+  network: Network,
+  since: Moment,
+): Network | Refused {
   const claimId = network.subnet && linkOf(network.subnet)
   if (claimId === null) return network
   return (
-    checkNotReused(context, network, { claimId, vlanId: network.subnet?.vlanId ?? null }) ?? network
+    checkNotReused(context, network, { claimId, vlanId: network.subnet?.vlanId ?? null }, since) ??
+    network
   )
 }
 
@@ -24,6 +30,7 @@ export function withCheckedVlan(context: CommandContext, network: Network): Netw
 export function withoutLostVlan(
   context: CommandContext,
   step: Stored['step'],
+  since: Moment,
 ): Stored['step'] | Refused {
   if (step.type !== 'subnet.update' || typeof step.set.vlanClaimId !== 'number') return step
   const network = context.space.node(Number(step.id))?.network
@@ -31,7 +38,10 @@ export function withoutLostVlan(
   const link = { claimId: step.set.vlanClaimId, vlanId }
   if (network === undefined || isIntact(context, link)) return step
   return (
-    checkNotReused(context, network, link) ?? { ...step, set: { ...step.set, vlanClaimId: null } }
+    checkNotReused(context, network, link, since) ?? {
+      ...step,
+      set: { ...step.set, vlanClaimId: null },
+    }
   )
 }
 
@@ -39,7 +49,12 @@ function isIntact(context: CommandContext, { claimId, vlanId }: Link): boolean {
   return vlanWithId(context, claimId)?.claim.value === vlanId
 }
 
-function checkNotReused(context: CommandContext, network: Network, link: Link): Refused | null {
+function checkNotReused(
+  context: CommandContext,
+  network: Network,
+  link: Link,
+  since: Moment,
+): Refused | null {
   const { rows, numbers, version, revision } = context
   const { claimId, vlanId } = link
   if (vlanId === null || isIntact(context, link)) return null
@@ -52,7 +67,10 @@ function checkNotReused(context: CommandContext, network: Network, link: Link): 
     const poolId = numbers.holder(pool, vlanId, version)
     if (poolId === null || !sees(context, { poolId })) continue
     // The same undo may have allocated the former VLAN again, under a new id.
-    if (rows.numberClaim(poolId, vlanId)?.revision === revision) return null
+    const changedAt = rows.numberClaim(poolId, vlanId)?.revision ?? 0
+    if (changedAt === revision) return null
+    // The id had already passed to that VLAN while the network existed, so bringing it back changes nothing.
+    if (version >= STALE_VALUE_VERSION && changedAt < since.revision) return null
     const reused = { cidr: formatCidr(network), vlan: vlanId }
     if (formerPool && version >= STALE_VALUE_VERSION)
       return refuse({ code: 'vlan-id-taken', ...reused, pool: numbers.pool(poolId)?.name ?? '' })

@@ -4,7 +4,12 @@ import type { Change, Command, Image } from '../../../../src/ledger/index.js'
 import type { Reads } from '../../../../src/store/index.js'
 
 /** An entry follows its address into a new network, or into the parent of a removed one, which is then written too. */
-const BOOKKEEPING: ReadonlySet<string> = new Set(['revision', 'updated_at', 'network_id'])
+const BOOKKEEPING: ReadonlySet<string> = new Set([
+  'revision',
+  'updated_at',
+  'network_id',
+  'kept_mask',
+])
 const MARKS: ReadonlySet<string> = new Set(['revision', 'updated_at', 'source_id', 'missing_since'])
 
 export class SourceJudge {
@@ -56,7 +61,10 @@ export class SourceJudge {
 }
 
 function differsOnlyIn(allowed: ReadonlySet<string>, before: Image, after: Image): boolean {
+  // An address that gets its first detail, such as a kept mask, shows the others as empty instead of omitting them.
+  const textOf = (value: unknown = null): string =>
+    JSON.stringify(value).replace(/^(\[\]|\{\})$/, 'null')
   return Object.keys({ ...before, ...after }).every(
-    field => allowed.has(field) || JSON.stringify(before[field]) === JSON.stringify(after[field]),
+    field => allowed.has(field) || textOf(before[field]) === textOf(after[field]),
   )
 }
