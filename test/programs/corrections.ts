@@ -36,4 +36,35 @@ export const corrections: readonly Correction[] = [
     difference: /^(status: 200 is now 409|body\.message: .* is now missing)$/,
     reason: 'The tag is still in use, because the deletion of a pool with numbers was refused.',
   },
+  {
+    release: '1.6.0',
+    step: /^GET \/api\/subnets\b/,
+    difference: /^body\.(data\.\d+\.)?created_by: 1 is now null$/,
+    reason: 'A user who only edits a network does not become its creator.',
+  },
+  {
+    release: '1.6.0',
+    step: /^GET \/api\/(ipam|virtualization)\/[a-z-]+\/\?(\w+_)?vrf(_id|__empty)?=(default|vrf-1|null)$/,
+    difference:
+      /^(status: 200 is now 400|body\.\w+: .* is now missing|body\.present_in_vrf_id\.0: .*)$/,
+    reason: 'A filter refuses a value that its field cannot have, instead of matching nothing.',
+  },
+  {
+    release: '1.6.0',
+    step: /^POST \/api\/v1\/allocations with \{"nat_inside":("1h"|true)\}/,
+    difference: /^(status: 201 is now 400|.* is now missing|the step no longer occurs)$/,
+    reason: 'The field `nat_inside` creates a NAT link, or is refused.',
+  },
+  {
+    release: '1.6.0',
+    step: /^POST \/api\/v1\/allocations with \{"(date_added|vlan)":.*, in \/api\/ipam\/ip-addresses\/$/,
+    difference: /^custom_fields\.(date_added|vlan): missing is now /,
+    reason: "The NetBox API shows an address's custom fields that have these names.",
+  },
+  {
+    release: '1.6.0',
+    step: /\bipam network (merge|move) .* --dry-run /,
+    difference: /\bcarry\.zones\.follows: false is now true$/,
+    reason: 'Zones follow a network that grows or moves.',
+  },
 ]
