@@ -78,11 +78,11 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
     t.ok(await manager.getByLabel('Also update the grant').isDisabled())
   })
 
-  await t.test('a member whose grant stays behind reads that she has no access', async t => {
+  await t.test('a member whose grant has ended reads that she has no access', async t => {
     await preview(page, LARGE)
     await resize()
     const member = await world.openAs(t, 'anna')
-    await member.getByRole('heading', { name: 'You do not have access to any network.' }).waitFor()
+    await member.getByRole('heading', { name: 'You have no access to any network yet.' }).waitFor()
     const { revision } = (await world.get(`api/v1/networks/${id}`)) as { revision: number }
     await world.post(`api/v1/changes/${revision}/undo`, {})
     await page.reload()
