@@ -126,6 +126,7 @@ t.test('the past can be asked about, and a mistake undone', async t => {
 })
 
 t.test('what deletes or reshapes asks on a terminal, and only there', async t => {
+  await cli('network edit 10.1.3.0/24 --site hamburg --role servers')
   const merge = 'network merge net-1 10.1.3.0/24'
   t.match(await answered(merge, ''), {
     code: 1,

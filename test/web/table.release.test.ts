@@ -22,7 +22,7 @@ t.test('the table of addresses', { skip: noBrowser }, async t => {
   await world.post('api/v1/transactions', { steps })
   const details = { hostname: 'api', assigned_to: 'Zoe', custom_fields: { rack: 'R1' } }
   await world.post('api/v1/allocations', { ip: V6, vrf: 'lab', ...details })
-  await world.post('api/v1/reservations', { cidr: '10.0.3.7', assigned_to: 'Zoe Two' })
+  await world.post('api/v1/reservations', { cidr: '10.0.3.7', assigned_to: 'zoe' })
 
   t.test('scrolls to its last row, and cuts no address on a phone', async t => {
     const page = await world.openAs(t, 'admin', 'addresses', {
@@ -46,6 +46,8 @@ t.test('the table of addresses', { skip: noBrowser }, async t => {
     await filter(page, 'Owner').fill('zoe')
     await counted(page, '2 addresses')
     await page.getByRole('button', { name: 'Owner' }).press('Enter')
+    await page.waitForURL(/sort=owner/)
+    await page.getByRole('button', { name: 'Owner' }).press('Enter')
     await page.getByRole('button', { name: 'Columns' }).click()
     await page.getByRole('menuitemcheckbox', { name: 'rack' }).click()
     await page.reload()
@@ -54,7 +56,7 @@ t.test('the table of addresses', { skip: noBrowser }, async t => {
     const download = page.waitForEvent('download')
     await page.getByRole('link', { name: 'Export as CSV' }).click()
     const file = readFileSync(await (await download).path(), 'utf8')
-    const lines = ['ip,end_ip,owner,custom_fields.rack', `${V6},,Zoe,R1`, '10.0.3.7,,Zoe Two,']
+    const lines = ['ip,end_ip,owner,custom_fields.rack', `${V6},,Zoe,R1`, '10.0.3.7,,zoe,']
     t.same(file.trim().split('\r\n'), lines)
     await filter(page, 'Network').fill('10.0.0')
     t.match(await page.getByRole('alert').textContent(), '10.0.0')

@@ -96,7 +96,8 @@ t.test('very many zones', async t => {
   const networksOf = (n: number) => Array.from({ length: 16 }, (_, at) => `${ipAt(16 * n + at)}/32`)
   fill(500, n => ({ type: 'zone.create', name: `z${n}.example`, set: { networks: networksOf(n) } }))
   fill(3000, n => allocate(1, { count: 1 }, { hostname: `pc${n}` }))
-  t.has(preview(move(1, 'red')), { impact: { names: { vanish: { count: 3000 } } } })
+  const withoutZones = { ...move(1, 'red'), leavesZones: true } as const
+  t.has(preview(withoutZones), { impact: { names: { vanish: { count: 3000 } } } })
   t.has(preview({ ...move(1, 'red'), carry }), { impact: { names: { vanish: { count: 0 } } } })
   const before = written()
   t.has(run({ ...move(1, 'red'), carry }), { ok: true })
