@@ -7,6 +7,7 @@ import type { WebhookPolicy } from '../ledger/index.js'
 import type { RaftNodeOptions } from '../raft/core/index.js'
 import type { RaftDriverOptions } from '../raft/index.js'
 import { defaultServiceOptions, type ServiceOptions } from '../service/index.js'
+import { memoryBudgetBytes } from './memory-size.js'
 
 /** Two ticks per heartbeat give randomized election timeouts enough distinct values. */
 const TICKS_PER_HEARTBEAT = 2
@@ -69,6 +70,7 @@ export function serviceOptions(config: Config): ServiceOptions {
       lockAfter: config.lockAfterFailures,
       lockMs: config.lockMs,
     },
+    memoryBudgetBytes: memoryBudgetBytes(null),
     watchersMax: config.watchersMax,
   }
 }

@@ -24,6 +24,7 @@ import { isSessionOver } from './access/stored-password.js'
 import { type ImportRun, runsImport } from './addresses/hosts/import-steps.js'
 import { MemberImports } from './addresses/hosts/member-imports.js'
 import type { OpenSink } from './history/changes/watch-hub.js'
+import type { MemoryReservation } from './memory-budget.js'
 import { Refused, replayedFrom } from './refusals.js'
 import type { Service } from './service.js'
 import type { View } from './view.js'
@@ -142,6 +143,23 @@ export class Access {
    */
   watch(position: ChangePosition | null, open: OpenSink): () => void {
     return this.service.watchHub.begin(this, position, open)
+  }
+
+  /** An empty reservation in the node's memory budget. It counts for the user, or for the address if there is none. */
+  openReservation(): MemoryReservation {
+    const owner = this.caller === null ? (this.client.address ?? '') : `#${this.caller.user.id}`
+    return this.service.memory.open(owner)
+  }
+
+  /** Runs `work` while it holds bytes of the memory budget. @throws ServiceRefused memory-budget-used */
+  async withMemory<T>(bytes: number, work: () => Promise<T> | T): Promise<T> {
+    const reservation = this.openReservation()
+    try {
+      await reservation.waitToResize(bytes, this.client)
+      return await work()
+    } finally {
+      reservation.release()
+    }
   }
 
   /** A promise to await before any read if the ledger is reloading its state after a rule threw; otherwise null. */

@@ -246,6 +246,7 @@ export {
 } from './imports/store-plan.js'
 export { itemsOfList, lengthOfList } from './imports/stored-list.js'
 export { StoredLosses } from './imports/stored-losses.js'
+export type { MemoryBudget, MemoryReservation } from './memory-budget.js'
 export { resolvePairs } from './networks/copy/places.js'
 export { planCopy, requireTargetsStillEmpty } from './networks/copy/plan-copy.js'
 export {

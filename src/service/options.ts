@@ -20,6 +20,10 @@ export type ServiceOptions = {
    * token may have been revoked while this node was down.
    */
   readonly startupLeaderWaitMs: number
+  /** The size of the memory budget for all clients together. */
+  readonly memoryBudgetBytes: number
+  /** How long a request waits for room in the memory budget before it is refused. */
+  readonly memoryWaitMs: number
   /** Maximum open change streams. */
   readonly watchersMax: number
   readonly watchHeartbeatMs: number
@@ -31,6 +35,8 @@ export const defaultServiceOptions: ServiceOptions = {
   login: { failuresMax: 5, windowMs: 60_000, lockAfter: 10, lockMs: 15 * 60_000 },
   accessTtlSeconds: ACCESS_TTL_SECONDS,
   startupLeaderWaitMs: 5_000,
+  memoryBudgetBytes: 256 << 20,
+  memoryWaitMs: 5_000,
   watchersMax: 1000,
   watchHeartbeatMs: 15_000,
   watchStallMs: 30_000,

@@ -11,6 +11,7 @@ import type { DryRunRefusal } from './dry-run.js'
 import type { WatchRefusal } from './history/changes/watch-hub.js'
 import type { UndoRefusal } from './history/undo/undo.js'
 import type { ImportRefusal } from './imports/store-plan.js'
+import type { MemoryRefusal } from './memory-budget.js'
 import type { SightingRefusal } from './sightings/actions.js'
 import type { SiteRefusal } from './sites/rename.js'
 
@@ -33,6 +34,7 @@ export type ServiceRefusal =
   | ImportRefusal
   | JoinRefusal
   | MemberRefusal
+  | MemoryRefusal
   | SightingRefusal
   | SignInRefusal
   | SiteRefusal

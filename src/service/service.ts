@@ -7,6 +7,7 @@ import type { Release } from '../lib/index.js'
 import type { StoreView } from '../store/index.js'
 import { Access, type Client } from './access.js'
 import { WatchHub } from './history/changes/watch-hub.js'
+import { MemoryBudget } from './memory-budget.js'
 import type { ServiceOptions } from './options.js'
 import type { ClusterFacts, RaftView, ServiceDependencies } from './ports.js'
 import { Secrets } from './secrets.js'
@@ -17,6 +18,7 @@ export class Service {
   readonly cluster: ClusterFacts
   readonly secrets: Secrets
   readonly watchHub: WatchHub
+  readonly memory: MemoryBudget
   /** The users and keys against which tokens are checked. */
   readonly identities: IdentityView
   readonly startedMs: number
@@ -28,6 +30,7 @@ export class Service {
   ) {
     this.raft = internal.raft
     this.cluster = internal.cluster
+    this.memory = new MemoryBudget(options.memoryBudgetBytes, options.memoryWaitMs, internal.clock)
     this.watchHub = new WatchHub(internal.store)
     this.secrets = new Secrets(internal.identity)
     this.identities = identityView(internal.store, internal.identity.keys)

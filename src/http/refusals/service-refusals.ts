@@ -112,6 +112,14 @@ const serviceErrors: ServiceErrors = {
       { outcome: 'known' },
       ['Retry-After', '5'],
     ),
+  'memory-budget-used': () =>
+    new ApiError(
+      503,
+      'overloaded',
+      "Other requests are using this node's memory for clients. Nothing was changed; try again, ask for a smaller page, or give the node more memory.",
+      { outcome: 'known' },
+      ['Retry-After', '2'],
+    ),
   'change-not-found': ({ revision }) =>
     new ApiError(404, 'change-not-found', `No change was found at ${revision}.`),
   'site-exists': ({ name }) =>
