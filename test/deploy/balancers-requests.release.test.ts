@@ -11,6 +11,7 @@ import type { PeerTls } from '../../src/raft/ws-transport/link-context.js'
 import { newAuthority, writeCertificates } from '../support/certificates.js'
 import { t } from '../support/tap.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
+import { until } from '../system/until.js'
 import { type Balancer, balancers, skipWithout, startLoadBalancer } from './load-balancers.js'
 
 // The balancer's own certificate is not the subject here.
@@ -25,6 +26,7 @@ type Sent = {
   readonly path?: string
   readonly headers?: Readonly<Record<string, string>>
   readonly body?: string
+  readonly signal?: AbortSignal
 }
 type Arrival = {
   readonly method: string | undefined
@@ -33,22 +35,27 @@ type Arrival = {
   readonly sni: TLSSocket['servername']
 }
 /** What the first node that gets a request does with it, after reading it. */
-type Failure = 'dies' | 'answers 503' | null
+type Failure = 'dies' | 'answers 503' | 'falls silent' | null
 
 async function startFakeNodes(t: Test, balancer: Balancer, tls: PeerTls | null = null) {
   let arrivals: Arrival[] = []
   let nextFailure: Failure = null
+  const health = { status: 200, checks: 0 }
   const answer: RequestListener = async (incoming, response) => {
     const { method, headers, url, socket } = incoming
     // If a reused connection breaks, HAProxy closes the client's too, instead of answering 502.
     response.setHeader('connection', 'close')
-    if (url === '/readyz') return void response.end()
+    if (url === '/readyz') {
+      health.checks++
+      return void response.writeHead(health.status).end()
+    }
+    if (url === '/held') return
     const body = await text(incoming)
     arrivals.push({ method, headers, body, sni: (socket as TLSSocket).servername })
     const failure = nextFailure
     nextFailure = null
     if (failure === 'dies') socket.destroy()
-    else response.writeHead(failure === null ? 200 : 503).end()
+    else if (failure !== 'falls silent') response.writeHead(failure === null ? 200 : 503).end()
   }
   const servers = [1, 2, 3].map(() =>
     tls === null ? createServer(answer) : createTlsServer(tls, answer),
@@ -72,7 +79,7 @@ async function startFakeNodes(t: Test, balancer: Balancer, tls: PeerTls | null =
     await text(response)
     return { status: response.statusCode as number, arrivals }
   }
-  return { send, stopNodes }
+  return { send, stopNodes, health, url }
 }
 
 for (const balancer of balancers) {
@@ -157,6 +164,32 @@ t.test(
     t.has(await send({ headers }), { status: 200, arrivals: [{ headers, sni: false }] })
   },
 )
+
+t.test(
+  'haproxy: a write with a key leaves a silent node soon after its Request-Timeout',
+  { skip: skipWithout('haproxy') },
+  async t => {
+    const { send } = await startFakeNodes(t, 'haproxy')
+    const sent = { method: 'POST', headers: { ...KEY, 'request-timeout': '0.5' } }
+    const limited = { ...sent, signal: AbortSignal.timeout(30_000) }
+    t.has(await send(limited, 'falls silent'), { status: 200, arrivals: [sent, sent] })
+  },
+)
+
+for (const tls of [null, newAuthority('the nodes')()])
+  t.test(
+    `haproxy: a busy survivor that is not ready gets the requests, ${tls ? 'with' : 'without'} TLS`,
+    { skip: skipWithout('haproxy') },
+    async t => {
+      const { send, stopNodes, health, url } = await startFakeNodes(t, 'haproxy', tls)
+      stopNodes(2)
+      Object.assign(health, { status: 503, checks: 0 })
+      await until('HAProxy has noticed', async () => health.checks > 20)
+      // These requests stay open, so the dead nodes have fewer connections than the survivor.
+      for (let count = 0; count < 6; count++) fetch(`${url}/held`).catch(() => {})
+      for (const turn of [1, 2, 3]) t.equal((await send({})).status, 200, `request ${turn}`)
+    },
+  )
 
 t.test('nginx: with no node left, the tries end', { skip: skipWithout('nginx') }, async t => {
   const { send, stopNodes } = await startFakeNodes(t, 'nginx')
