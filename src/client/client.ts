@@ -2,6 +2,7 @@
 // can be retried on another server if the connection breaks.
 import { escapeControls } from '../lib/index.js'
 import { describeTimeout, IdleTimeout } from './idle-timeout.js'
+import { describeProxyError } from './proxy-error.js'
 import { describeConnectionError, type HttpAnswer, mayHaveArrived, send } from './request.js'
 import { readTokenFile } from './token-file.js'
 import type {
@@ -340,7 +341,7 @@ function urlOf(server: string, { path, params, query }: ApiRequest): URL {
 }
 
 function refusedError(
-  { path }: ApiRequest,
+  { path, method }: ApiRequest,
   { status, headers }: Response,
   text: string,
 ): RefusedError {
@@ -350,7 +351,7 @@ function refusedError(
     body = JSON.parse(text)
     message = messageOf(body as object) ?? message
   } catch {
-    // Not JSON, e.g. a proxy's error page.
+    if (headers['ipam-node'] === undefined) message = describeProxyError(status, method, message)
   }
   const reason = headers['ipam-reason'] ?? Object(body).reason
   return new RefusedError(

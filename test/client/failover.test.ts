@@ -110,3 +110,18 @@ t.test('a timeout measures silence, and is told apart from a broken connection',
     t.rejects(broken.call(read), { message: /cut off/, timedOut: false }),
   ])
 })
+
+t.test("a proxy's error page is described in words", async t => {
+  const page = '<html><body><h1>503 Service Unavailable</h1>\nNo server is available.</body></html>'
+  const read = { method: 'GET', path: '/api/v1/vrfs' } as const
+  for (const [request, status, body, message] of [
+    [read, 503, page, /^a load balancer or proxy found no node that can answer\. Check .*\(503\)$/],
+    [WRITE, 504, page, /gave up waiting for a node\. The change may have been made\./],
+    [read, 503, 'no healthy upstream', /can answer: "no healthy upstream"\. Check/],
+    [WRITE, 413, page, /not an IPAM node, answered "Payload Too Large"\. Check/],
+  ] as const) {
+    const { url } = await serve(t, (_, response) => response.writeHead(status).end(body))
+    const client = new Client({ servers: [url] })
+    t.match(await client.callWithHeaders(request).catch(error => error), { status, message })
+  }
+})
