@@ -45,8 +45,9 @@ import { NodeSecrets } from './secrets/node-secrets.js'
 import { deleteCopyOfSecret } from './secrets/own-secret.js'
 import { followProviderSecrets } from './secrets/provider-secrets.js'
 import { followSecretFiles } from './secrets/secret-reloader.js'
+import { guardWrites } from './split-brain/guard-writes.js'
 import type { Sideline } from './split-brain/split-brain-guard.js'
-import { guardWrites, serveNothing, startGuard } from './split-brain/start-guard.js'
+import { serveNothing, startGuard } from './split-brain/start-guard.js'
 import { openCertificates } from './tls/node-certificates.js'
 
 /** By then the members have called a newcomer that they know. */

@@ -10,7 +10,7 @@ import {
 } from './recovery-check.js'
 import { findBetterSibling } from './siblings.js'
 import { isDue, store } from './step.js'
-import { isIgnored, isUnused, isUnusedFounder, type RecoveredNode } from './stored-identity.js'
+import { isIgnored, isUnused, type RecoveredNode } from './stored-identity.js'
 import type {
   GuardEffect,
   GuardEvent,
@@ -100,11 +100,14 @@ function record(step: Step, event: GuardEvent): void {
   }
 }
 
-/** Adding a member takes a client write, but a member must never be stopped, however it came to have peers. */
+/**
+ * Adding a member is a client write, but the node may crash before it records that. Other members can then acknowledge
+ * writes without this node's knowledge, so a node with peers always counts as used.
+ */
 function noteSecondMember(step: Step): void {
   const { state, view } = step
   const memberCount = view.cluster?.members.length ?? 0
-  if (state.phase !== 'opening' && isUnusedFounder(state.identity) && memberCount > 1)
+  if (state.phase !== 'opening' && isUnused(state.identity) && memberCount > 1)
     store(step, { type: 'used' })
 }
 
@@ -164,7 +167,7 @@ function isStillChecking(step: Step): boolean {
   return electionDueMs !== null && own !== null && isElectionLikely(own, relevantMeetings(step))
 }
 
-/** A node yields within the handshake, so it never accepts a write after the other side has learned that it will yield. */
+/** A node yields within the handshake, so it never acknowledges a write after the other side has learned that it will yield. */
 function decideWhileServing(step: Step): void {
   watchForRecovery(step)
   const { recovery, copyRefusal } = step.state

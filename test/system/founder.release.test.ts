@@ -95,14 +95,16 @@ t.test('a wiped founder never serves, and says how to replace the lost member', 
 })
 
 t.test('a founder that has served yields later, and can be resumed', async t => {
-  const { founder, others } = await clusterWithWipedFounder(t)
+  const { founder, others, request } = await clusterWithWipedFounder(t)
   await kill(...others)
   await start(founder)
-  // Neither the node's own writes, nor a read, nor a restart makes it used.
+  // Neither the node's own writes, nor a read, nor a refused write, nor a restart makes it used.
   await until('the first admin exists', () =>
     /sign in as admin/.test(readFileSync(founder.options.outputFile as string, 'utf8')),
   )
   t.match(await call(founder.url, '/api/v1/networks'), { status: 200 })
+  const allocation = { method: 'POST', body: request }
+  t.match(await call(founder.url, '/api/v1/allocations', allocation), { status: 404 })
   await kill(founder)
   await start(founder)
   await start(...others)

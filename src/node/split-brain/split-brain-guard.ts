@@ -94,8 +94,11 @@ export class SplitBrainGuard {
     this.#cancelTick()
   }
 
-  /** @returns whether a client's write may enter the log */
-  async admitWrite(): Promise<boolean> {
+  /**
+   * Call this before a client learns that its write may have taken effect.
+   * @returns whether the node is durably recorded as used and still serves
+   */
+  async recordWrite(): Promise<boolean> {
     if (this.#host === null) return false
     if (this.isUnused) this.dispatch({ type: 'client-write' })
     return this.#effects.then(

@@ -1,13 +1,11 @@
 // Connects the split-brain guard to the node's transport, HTTP server, Raft driver and gateway.
 import { once } from 'node:events'
-import { GatewayError, type GatewayView } from '../../gateway/index.js'
 import { deferred } from '../../lib/index.js'
 import { type Raft, WsTransport } from '../../raft/index.js'
 import { describeCopy, describeStop, type StopCause } from '../../split-brain/index.js'
 import type { NodeResources } from '../node-resources.js'
 import { joinLines } from './join-instructions.js'
 import { findOwnPlace } from './own-place.js'
-import type { SplitBrainGuard } from './split-brain-guard.js'
 
 /** Runs before Raft starts. @returns why the node must serve nothing; null if it may go on */
 export function startGuard(opened: NodeResources): Promise<string | null> {
@@ -71,21 +69,4 @@ export function reportToGuard(
   closing.add('member reports to the guard', bootstrap.onPeerUpdate(onPeerUpdate))
   onStatus(raft.status())
   onPeerUpdate()
-}
-
-/** The gateway for clients. On an unused node, the first write is recorded on disk before it enters the log. */
-export function guardWrites(gateway: GatewayView, guard: SplitBrainGuard): GatewayView {
-  if (!guard.isUnused) return gateway
-  return {
-    async submit(command, context) {
-      // A node reports its DHCP interfaces by itself.
-      const isAdmitted = command.type === 'dhcp.wires' || (await guard.admitWrite())
-      if (!isAdmitted) throw new GatewayError('stopping', 'known', 'this node is stopping')
-      return gateway.submit(command, context)
-    },
-    read: context => gateway.read(context),
-    leaderView: timeoutMs => gateway.leaderView(timeoutMs),
-    memberFacts: gateway.memberFacts,
-    peerLinks: gateway.peerLinks,
-  }
 }
