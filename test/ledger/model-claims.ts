@@ -25,6 +25,7 @@ import { renewalWarnings } from './model-expiry.js'
 import { outsideGrants } from './model-grant-cuts.js'
 import { takenByReservation, textOf } from './model-holders.js'
 import { tagsAfterEdit } from './model-labels.js'
+import { withAuthor } from './model-name-authors.js'
 import { displaced, promised, promising, warningOf } from './model-promises.js'
 import { type Now, refuse } from './model-refused.js'
 import {
@@ -395,7 +396,8 @@ export class ModelClaims {
         mac: former.mac,
         until: new Date(former.untilMs).toISOString(),
       })
-    return this.put(edited(this.now, found, after))
+    const named = withAuthor(this.now, after, found, hostname !== undefined)
+    return this.put(edited(this.now, found, named))
   }
 
   release(command: Of<'allocation.release'>, isMoving = false): Allocation {

@@ -20,6 +20,7 @@ export type Now = {
   /** null: nobody signed in. */
   userId: number | null
   isAdmin: boolean
+  isMember: boolean
 }
 
 /** @param attempt must change nothing before it refuses @returns null if it is refused */

@@ -11,6 +11,7 @@ import { noDetails } from './model-details.js'
 import { aboutRange, takenAt } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { giveWay, isKept, isNobodys, keptIn } from './model-kept.js'
+import { withAuthor } from './model-name-authors.js'
 import { checkNamesApart } from './model-names.js'
 import { refuse } from './model-refused.js'
 import {
@@ -60,7 +61,7 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
   // A block in a pool needs a block id. It has none if it has never been in one.
   const isNumbered = found.kind !== 'block' || found.blockId !== null || network.pool === null
   const { movedTo: _, ...details } = found.details ?? noDetails(null)
-  return claims.put({
+  const live: Allocation = {
     ...found,
     networkId: network.id,
     vrfId: network.vrfId,
@@ -71,7 +72,8 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
     releasedMs: null,
     heldUntilMs: null,
     revision: now.revision,
-  })
+  }
+  return claims.put(withAuthor(now, live, found, false))
 }
 
 /** The smallest network around the allocation; if there is none, the largest around its first address. */

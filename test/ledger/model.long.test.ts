@@ -285,11 +285,22 @@ const properties: Readonly<Record<string, fc.IProperty<unknown>>> = {
   'whatever DHCP clients ask and scans see': fc.property(leaseSteps, compareLeases),
 }
 
+/** Shrinking a long history can take hours, and would hide the failure for that long. */
+const SHRINKING_MS_MAX = 20_000
+
+function checkProperty(property: fc.IProperty<unknown>, cases: fc.Parameters<unknown>): void {
+  const { failed, counterexamplePath } = fc.check(property, { ...cases, endOnFailure: true })
+  if (!failed) return
+  const limit = { interruptAfterTimeLimit: SHRINKING_MS_MAX, markInterruptAsFailure: true }
+  fc.assert(property, { ...cases, ...limit, path: counterexamplePath ?? '' })
+  throw new Error(`case ${counterexamplePath} of seed ${cases.seed} failed, but not when repeated`)
+}
+
 for (const [name, property] of Object.entries(properties))
   t.test(`${name}, the ledger answers as the model that counts addresses`, async () => {
-    fc.assert(property, runs(RUNS))
+    checkProperty(property, runs(RUNS))
     // The soak runs at the shallow depth, so that its faults are among the first tenth.
-    for (const seed of foundSeedsOf('model')) fc.assert(property, { numRuns: RUNS / 10, seed })
+    for (const seed of foundSeedsOf('model')) checkProperty(property, { numRuns: RUNS / 10, seed })
   })
 
 t.test('what chance seldom meets is decided as by the model', async () => {
@@ -307,7 +318,7 @@ if (isDeep)
     for (let round = 1; round <= MORE_ROUNDS_MAX && EXPECTED.some(isUnseen); round++) {
       t.comment(`round ${round}, for ${EXPECTED.filter(isUnseen).join('; ')}`)
       for (const property of Object.values(properties))
-        fc.assert(property, { numRuns: RUNS / 4, seed: testSeed + round })
+        checkProperty(property, { numRuns: RUNS / 4, seed: testSeed + round })
     }
     for (const what of EXPECTED) t.ok((seen.get(what) ?? 0) > 0, `${what} happened`)
   })

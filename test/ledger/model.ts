@@ -37,7 +37,14 @@ type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 export class Model {
   readonly members = new ModelMembers()
   /** The command being applied: its log index, time and caller. Shared with all parts of the model. */
-  private readonly now: Now = { revision: 0, timeMs: 0, actor: '', userId: null, isAdmin: false }
+  private readonly now: Now = {
+    revision: 0,
+    timeMs: 0,
+    actor: '',
+    userId: null,
+    isAdmin: false,
+    isMember: false,
+  }
   private readonly claims = new ModelClaims(this.now)
   readonly pools = new ModelPools(this.claims, this.now)
   readonly numbers = new ModelNumbers(this.claims.space, this.now)
@@ -83,7 +90,8 @@ export class Model {
     const { origin, principal } = request
     const userId = principal?.userId ?? origin.userId ?? null
     const isAdmin = this.users.isAdmin(userId)
-    Object.assign(this.now, { revision, timeMs, actor: origin.actor, userId, isAdmin })
+    const isMember = this.users.isMember(userId)
+    Object.assign(this.now, { revision, timeMs, actor: origin.actor, userId, isAdmin, isMember })
     const { nodeId, start } = request.session
     const name = `${nodeId}/${start}/${request.sequence}`
     const session = this.sessions.get(nodeId)

@@ -21,6 +21,8 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
   model: [
     // The model put a move's warning about its new address after the one about its old address.
     332557908,
+    // The model did not record who had renamed somebody else's host.
+    903490356,
   ],
   simulator: [],
   kill: [],
