@@ -54,7 +54,12 @@ export class ModelMembers {
       .filter(member => member.nonVoting !== true || related.includes(member.nodeId))
       .map(({ nodeId }) => nodeId)
     if (leaving.length === 0) return null
-    return { code: 'member-change-under-way', nodeId: Math.min(...leaving) }
+    return this.#leaving(Math.min(...leaving))
+  }
+
+  #leaving(nodeId: number): Refusal {
+    const next = [...(this.book?.values() ?? [])].find(({ replaces }) => replaces === nodeId)
+    return { code: 'member-change-under-way', nodeId, ...(next && { replacedBy: next.nodeId }) }
   }
 
   /** Refuses a Raft address that another member uses. @param beside the member being replaced, which may share it */
@@ -103,7 +108,7 @@ export class ModelMembers {
   #setVoting({ nodeId, voting, forced }: Of<'member.set-voting'>): Refusal | null {
     const known = this.#find(nodeId)
     if (known === undefined) return { code: 'member-not-found', nodeId }
-    if (known.leaving === true) return { code: 'member-change-under-way', nodeId }
+    if (known.leaving === true) return this.#leaving(nodeId)
     const { nonVoting: _, forcedDemotion: __, ...voter } = known
     if (voting) return this.#put(voter)
     const demoted: Member = { ...known, nonVoting: true, ...(forced && { forcedDemotion: true }) }

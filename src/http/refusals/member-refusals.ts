@@ -33,8 +33,10 @@ export const memberRefusals = {
   },
   'member-change-under-way': {
     status: 409,
-    english: ({ nodeId }) =>
-      `Node ${nodeId} is leaving or being replaced; one change is made at a time, so wait until it is done.`,
+    english: ({ nodeId, replacedBy }) =>
+      replacedBy === undefined
+        ? `Node ${nodeId} is leaving or being replaced, and one change is made at a time. Wait until it is done, or cancel it with ipam cluster keep ${nodeId}.`
+        : `Node ${nodeId} is being replaced by node ${replacedBy}, and one change is made at a time. Wait until node ${replacedBy} has caught up, or cancel the replacement with ipam cluster remove ${replacedBy}.`,
     chinese: '正在进行另一项成员变更',
   },
   'member-not-leaving': {

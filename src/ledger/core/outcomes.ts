@@ -213,7 +213,12 @@ export type Refusal =
   | { readonly code: 'member-id-used'; readonly nodeId: number }
   | { readonly code: 'member-address-taken'; readonly raftAddress: string; readonly nodeId: number }
   /** Another node is leaving or being replaced: one change at a time. */
-  | { readonly code: 'member-change-under-way'; readonly nodeId: number }
+  | {
+      readonly code: 'member-change-under-way'
+      readonly nodeId: number
+      /** The node that must catch up before `nodeId` can leave. */
+      readonly replacedBy?: number
+    }
   | { readonly code: 'member-not-leaving'; readonly nodeId: number }
   /** The id is bound to a different data directory. */
   | { readonly code: 'member-other-data'; readonly nodeId: number }

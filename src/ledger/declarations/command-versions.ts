@@ -290,3 +290,6 @@ export const EDITED_EXPORT_VERSION = 21
 
 /** From this version, the query is part of the request that is stored under an Idempotency-Key. */
 export const RETRY_QUERY_VERSION = 21
+
+/** From this version, a membership change that waits for a replacement names the new node. */
+export const NAMED_SUCCESSOR_VERSION = 21

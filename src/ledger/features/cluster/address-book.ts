@@ -7,6 +7,7 @@ import { type Refused, refuse } from '../../core/decision.js'
 import type { Member } from '../../core/entities.js'
 import { memberImage } from '../../core/history/images.js'
 import type { ClusterIdentity } from '../../core/ports.js'
+import { NAMED_SUCCESSOR_VERSION } from '../../declarations/command-versions.js'
 import type { ChangeAction } from '../kinds.js'
 import { REMOVED_MEMBERS_MAX } from './commands.js'
 import { shouldVote } from './voting.js'
@@ -44,8 +45,14 @@ export class MemberList {
     const leaving = this.members.find(
       member => member.leaving && (!member.nonVoting || affected.includes(member.nodeId)),
     )
-    if (leaving === undefined) return null
-    return refuse({ code: 'member-change-under-way', nodeId: leaving.nodeId })
+    return leaving === undefined ? null : this.refuseWhileLeaving(leaving.nodeId)
+  }
+
+  refuseWhileLeaving(nodeId: number): Refused {
+    const successor = this.members.find(member => member.replaces === nodeId)
+    const namesSuccessor = (this.state.cluster?.commandVersion ?? 0) >= NAMED_SUCCESSOR_VERSION
+    const replacement = namesSuccessor && successor && { replacedBy: successor.nodeId }
+    return refuse({ code: 'member-change-under-way', nodeId, ...replacement })
   }
 
   /** Ids of removed nodes are kept for ever, so their number is limited. */

@@ -143,7 +143,7 @@ export function setVoting(
   const book = new AddressBook(context)
   const existing = book.find(nodeId)
   if (existing === null) return refuse({ code: 'member-not-found', nodeId })
-  if (existing.leaving === true) return refuse({ code: 'member-change-under-way', nodeId })
+  if (existing.leaving === true) return book.refuseWhileLeaving(nodeId)
   const lastVoter = voting ? null : book.checkVoterRemains(nodeId)
   if (lastVoter !== null) return lastVoter
   const changed: Member = voting

@@ -92,6 +92,7 @@ t.test('a replacement is one change, and removing the new node cancels it', asyn
   t.strictSame(memberList(world), ['1', '2'])
   world.result(add(3, 2))
   t.strictSame(memberList(world), ['1', '2 leaving', '3 for 2'])
+  t.same(world.refusal(add(4, 2)), { code: 'member-change-under-way', nodeId: 2, replacedBy: 3 })
   world.result(remove(3))
   t.strictSame(memberList(world), ['1', '2', '3 leaving'])
   t.match(

@@ -72,7 +72,7 @@ t.test('the last voter can only be replaced by another voter', async t => {
 t.test('the replacement of a non-voter blocks only changes to the two nodes', async t => {
   const world = worldAfter(add(3, { replaces: 2 }))
   for (const command of [setVoting(2, true), add(4, { replaces: 2 }), add(4, { replaces: 3 })])
-    t.same(world.refusal(command), { code: 'member-change-under-way', nodeId: 2 })
+    t.same(world.refusal(command), { code: 'member-change-under-way', nodeId: 2, replacedBy: 3 })
   t.ok(world.run(add(4, { replaces: 1 })).ok)
   world.result({ type: 'member.keep', nodeId: 2 })
   t.strictSame(memberOf(world, 2), memberOf(worldAfter(), 2))
