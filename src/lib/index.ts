@@ -198,7 +198,7 @@ export {
 export { storedReason } from './reasons/stored-reason.js'
 export { addressFaults } from './reasons/templates.js'
 export { releaseBytes } from './release-bytes.js'
-export { replaceFile } from './replace-file.js'
+export { replaceFile, replaceFileAsync } from './replace-file.js'
 export { CLAIMS_RELEASED_PER_DELETE_MAX, isRestorablePool } from './restorable-pools.js'
 export { roughDuration } from './rough-duration.js'
 export {

@@ -1,5 +1,7 @@
 // Replaces a small file atomically, so that a reader finds either the old or the new content.
+import { randomUUID } from 'node:crypto'
 import { chmodSync, statSync, writeFileSync } from 'node:fs'
+import { rename, rm, writeFile } from 'node:fs/promises'
 import writeFileAtomic, { type Options } from 'write-file-atomic'
 
 const OWNER_WRITE = 0o200
@@ -20,4 +22,19 @@ export function replaceFile(
     writeFileSync(temporary, text)
   }
   writeFileAtomic.sync(path, '', { ...options, tmpfileCreated })
+}
+
+/**
+ * For a serving node, whose main thread must not wait for the disk. The file is not synced, so use this only for
+ * content that the node writes again after a restart. Of concurrent calls, any may finish last.
+ */
+export async function replaceFileAsync(path: string, text: string, mode = 0o666): Promise<void> {
+  const temporary = `${path}.${randomUUID()}`
+  try {
+    await writeFile(temporary, text, { mode, flag: 'wx' })
+    await rename(temporary, path)
+  } catch (error) {
+    await rm(temporary, { force: true })
+    throw error
+  }
 }

@@ -10,13 +10,12 @@ import { StateVacuum, type StateVacuumDependencies } from './vacuum/state-vacuum
 
 const CHECKPOINT_MS = 1000
 /**
- * Large, because each reset of the write-ahead log blocks commits for two fsyncs. At full load that happens every few
- * seconds.
+ * Large, because entries wait for three fsyncs at each reset of the write-ahead log. At full load that happens every
+ * few seconds.
  */
 const WAL_BYTES_MAX = 128 << 20
 /** Below this size no checkpoint is needed, so a quiet node can delay starting the worker and save 20 MB. */
 const SMALL_WAL_BYTES = 8 << 20
-const PAGE_BYTES = 4096
 /** Far above what a scan of the largest state takes. */
 const SCAN_MS_MAX = 600_000
 /** Hashing reads the entire state. */
@@ -32,15 +31,14 @@ export type FileBackgroundDependencies = Pick<
 > & {
   readonly log: Log
   readonly clock: Clock
-  /** The open write transaction. While `isEager` is set, it commits after every batch of entries. */
-  readonly transaction: Pick<Transaction, 'commit' | 'isEager'>
+  readonly transaction: Pick<Transaction, 'commit' | 'pause' | 'resume' | 'pauseEnded'>
   readonly appliedIndex: () => Index
   readonly onFailure: (error: Error) => void
 }
 
 export class BackgroundTasks {
   readonly #slots: ScanSlots
-  readonly #transaction: Pick<Transaction, 'commit' | 'isEager'>
+  readonly #transaction: Pick<Transaction, 'commit'>
   readonly #scans: FileScans
   readonly #worker: StateWorker
   readonly #checkpointer: Checkpointer
@@ -69,7 +67,7 @@ export class BackgroundTasks {
         intervalMs: options.checkpointMs ?? CHECKPOINT_MS,
         walPath: `${databasePath}-wal`,
         smallWalBytes: Math.min(SMALL_WAL_BYTES, walBytesMax),
-        walPagesMax: Math.ceil(walBytesMax / PAGE_BYTES),
+        walBytesMax,
       },
       { ...dependencies, worker, slots },
       dependencies.appliedIndex(),
@@ -96,6 +94,10 @@ export class BackgroundTasks {
     return this.#checkpointer.run()
   }
 
+  startWal(): Promise<void> {
+    return this.#checkpointer.startWal()
+  }
+
   /**
    * Runs work that reads the file from another thread. It counts as a scan, since it too blocks WAL resets.
    * @throws ScanError, or the signal's reason
@@ -119,12 +121,17 @@ export class BackgroundTasks {
     }
   }
 
-  /** Stops checkpoints and waits for the remaining scans, which the scan timeout bounds. */
+  /**
+   * Stops checkpoints and waits for the remaining scans, which the scan timeout bounds. Afterwards the worker has the
+   * file open, so the main connection is not the last one.
+   */
   async drain(): Promise<void> {
     this.#vacuum.stop()
     await this.#checkpointer.stop()
     this.#slots.resume()
     await this.#slots.idle()
+    // The call fails if the store is closing or the worker has died. The state must be closed all the same.
+    await this.#worker.call({ type: 'connect' }).catch(() => {})
   }
 
   async close(): Promise<void> {

@@ -1,30 +1,32 @@
 // Runs periodic SQLite checkpoints in a worker thread, to make applied entries durable and keep the write-ahead log
-// short.
+// short. While the worker resets that log, the main thread's writes are paused, and its event loop keeps running.
 import { stat } from 'node:fs/promises'
 import type { Clock, Index, Log } from '../raft/index.js'
 import { syncPathAsync } from './directory-layout.js'
-import type { CheckpointReport } from './scan/messages.js'
 import type { ScanSlots } from './scan/scan-slots.js'
 import type { StateWorker } from './scan/state-worker-client.js'
 import type { Transaction } from './transaction.js'
 
 /** A failed reset of the write-ahead log is retried. Warn once the log exceeds this multiple of its limit. */
 const WAL_WARNING_FACTOR = 4
+/** Above this multiple of the write-ahead log's limit, writes wait for a slow checkpoint instead of outrunning it. */
+const WAL_PAUSE_FACTOR = 2
+const PAGE_BYTES = 4096
 
 export type CheckpointerOptions = {
   readonly intervalMs: number
   readonly walPath: string
-  /** Up to this size the write-ahead log is only synced, which needs no worker. */
+  /** Up to this size the write-ahead log is never reset, and syncing it needs no worker. */
   readonly smallWalBytes: number
-  /** Above this size, in pages, the write-ahead log is reset. */
-  readonly walPagesMax: number
+  /** Above this size the write-ahead log is reset, even if entries and scans have to wait for that. */
+  readonly walBytesMax: number
 }
 
 export type CheckpointerDependencies = {
   readonly worker: StateWorker
   /** Controls when scans (long reads) may start. A running scan keeps the write-ahead log from being reset. */
   readonly slots: ScanSlots
-  readonly transaction: Pick<Transaction, 'commit' | 'isEager'>
+  readonly transaction: Pick<Transaction, 'commit' | 'pause' | 'resume'>
   readonly clock: Clock
   readonly log: Log
   readonly appliedIndex: () => Index
@@ -66,24 +68,61 @@ export class Checkpointer {
     return this.#pendingPages
   }
 
-  /** Shrinks the write-ahead log to nothing. @returns false if a scan or a checkpoint is running; try again later */
+  /** Shrinks the write-ahead log to one page. @returns false if a scan or a checkpoint is running; try again later */
   async truncateWal(): Promise<boolean> {
-    const { slots } = this.#dependencies
-    if (this.#running !== null || slots.active > 0) return false
-    slots.hold()
+    if (this.#running !== null || this.#dependencies.slots.active > 0) return false
     await this.#runExclusive(async () => {
-      await this.#resetWal({ truncate: true })
+      await this.#copyWal()
+      await this.#resetWal(0)
     })
     return true
   }
 
-  #runExclusive(work: () => Promise<void>): Promise<void> {
-    this.#running ??= work()
-      .catch(error => this.#dependencies.onFailure(error))
+  /** Makes the first write to a state that was just opened, in the worker. Never rejects: failures go to `onFailure`. */
+  startWal(): Promise<void> {
+    return this.#runExclusive(() => this.#resetWal(0))
+  }
+
+  /** A pause of the writes lasts until the work has ended, and its failure has been reported. */
+  #runExclusive(work: () => Promise<unknown>): Promise<void> {
+    if (this.#running !== null) return this.#running
+    const { transaction, onFailure } = this.#dependencies
+    const stopWatching = this.#watchWalSize()
+    this.#running = work()
+      .then(() => {}, onFailure)
       .finally(() => {
+        stopWatching()
         this.#running = null
+        transaction.resume()
       })
     return this.#running
+  }
+
+  /** Pauses the writes if the write-ahead log grows far beyond its limit. @returns a function that stops watching */
+  #watchWalSize(): () => void {
+    const { clock, transaction, onFailure } = this.#dependencies
+    const { intervalMs, walPath } = this.#options
+    let isWatching = true
+    const check = async (): Promise<void> => {
+      const { size } = await stat(walPath)
+      if (!isWatching) return
+      if (size > this.#pauseBytes) transaction.pause()
+      else cancelTimer = schedule()
+    }
+    const fail = (error: Error): void => {
+      if (isWatching) onFailure(error)
+    }
+    const schedule = (): (() => void) => clock.after(intervalMs, () => check().catch(fail))
+    let cancelTimer = schedule()
+    return () => {
+      isWatching = false
+      cancelTimer()
+    }
+  }
+
+  /** A reset cuts the file to this size, so a larger file means that the write-ahead log itself is larger. */
+  get #pauseBytes(): number {
+    return this.#options.walBytesMax * WAL_PAUSE_FACTOR
   }
 
   /** Stops scheduling checkpoints and waits for the running one. */
@@ -108,33 +147,37 @@ export class Checkpointer {
   }
 
   async #checkpoint(): Promise<void> {
+    const { slots, appliedIndex } = this.#dependencies
+    const { smallWalBytes, walBytesMax } = this.#options
+    const indexBefore = appliedIndex()
+    const walBytes = await this.#copyWal()
+    if (walBytes > walBytesMax) return this.#resetLargeWal(walBytes)
+    // With nothing left to copy, a reset costs a single fsync, and it keeps the file of a quiet node small.
+    const isIdle = appliedIndex() === indexBefore && this.#pendingPages === 0 && slots.active === 0
+    slots.resume()
+    if (isIdle && walBytes > smallWalBytes) await this.#resetWal(this.#pauseBytes)
+  }
+
+  async #resetLargeWal(walBytes: number): Promise<void> {
     const { slots, log } = this.#dependencies
-    const { walPages } = await this.#requestCheckpoint(false)
-    if (walPages <= this.#options.walPagesMax) {
-      slots.resume()
-      return
-    }
     // A reader prevents the reset, so hold back new scans. Running ones end within the scan timeout.
     slots.hold()
     if (slots.active > 0) return
-    const didReset = await this.#resetWal({ truncate: false })
-    if (didReset) log.debug({ walPages }, 'write-ahead log reset')
-    else if (walPages > this.#options.walPagesMax * WAL_WARNING_FACTOR) {
-      log.warn({ walPages }, 'write-ahead log grows: another program keeps the state file open')
+    // After another checkpoint little is left to copy, which shortens the pause.
+    await this.#copyWal()
+    const didReset = await this.#resetWal(this.#pauseBytes)
+    slots.resume()
+    if (!didReset && walBytes > this.#options.walBytesMax * WAL_WARNING_FACTOR) {
+      log.warn({ walBytes }, 'write-ahead log grows: another program keeps the state file open')
     }
   }
 
-  /** Call while scans are held back; it resumes them. @returns whether the log was reset */
-  async #resetWal({ truncate }: { readonly truncate: boolean }): Promise<boolean> {
-    await this.#requestCheckpoint(false)
-    // After that checkpoint little is left to copy, so the reset blocks commits only briefly. `isEager` commits
-    // every batch at once, as the worker can take the write lock only between transactions.
-    const { transaction, slots } = this.#dependencies
-    transaction.isEager = true
-    const { didReset } = await this.#requestCheckpoint(true, truncate).finally(() => {
-      transaction.isEager = false
-    })
-    slots.resume()
+  /** @returns whether the log was reset */
+  async #resetWal(keptBytes: number): Promise<boolean> {
+    const { transaction, worker, log } = this.#dependencies
+    transaction.pause()
+    const didReset = await worker.call({ type: 'reset', keptBytes })
+    if (didReset) log.debug({}, 'write-ahead log reset')
     return didReset
   }
 
@@ -152,10 +195,11 @@ export class Checkpointer {
     return (await stat(walPath)).size
   }
 
-  async #requestCheckpoint(reset: boolean, truncate = false): Promise<CheckpointReport> {
-    const report = await this.#dependencies.worker.call({ type: 'checkpoint', reset, truncate })
+  /** Makes all applied entries durable, and copies them into the database file. @returns the log's size in bytes */
+  async #copyWal(): Promise<number> {
+    const report = await this.#dependencies.worker.call({ type: 'checkpoint' })
     this.#pendingPages = report.walPages - report.movedPages
     this.#durableIndex = Math.max(this.#durableIndex, report.durableIndex)
-    return report
+    return report.walPages * PAGE_BYTES
   }
 }

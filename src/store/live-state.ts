@@ -174,6 +174,17 @@ export class LiveState {
     return this.#rows.state.cluster?.lastFailure?.revision ?? 0
   }
 
+  /** Lets the worker make the first write to a file that was just installed. @throws if the disk fails */
+  async startWal(): Promise<void> {
+    await this.background?.startWal()
+    this.guard.assertNotFailed()
+  }
+
+  /** null if `apply` and `preview` may be called now; otherwise resolves when the worker lets the writes continue. */
+  get pauseEnded(): Promise<void> | null {
+    return this.#transaction.pauseEnded
+  }
+
   /**
    * Applies the entries, and stops at the first one whose rule throws. In that case, call `reload` next.
    * @param refusedIndex the index of an entry whose rule is known to throw; 0 for none
@@ -270,10 +281,18 @@ export class LiveState {
     return this.#db.serialize()
   }
 
-  /** Closes a state that was replaced, once its scans have ended. */
+  /**
+   * Closes a state that was replaced, once its scans have ended. SQLite runs a checkpoint when the last connection
+   * closes, so the main connection closes before the worker's.
+   */
   async retire(): Promise<void> {
-    await this.background?.drain()
-    await this.close('rollback')
+    try {
+      await this.background?.drain()
+      this.#transaction.rollback()
+      this.#db.close()
+    } finally {
+      await this.close('rollback')
+    }
   }
 
   /** @param mode `commit` makes everything durable first; `rollback` is for a failed or obsolete state */

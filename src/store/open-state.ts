@@ -2,9 +2,10 @@
 // The file CURRENT names the database in use; `setCurrentDatabase` writes it. An "image" here is a serialized SQLite database.
 import { createStateFolder, currentDatabasePath, setCurrentDatabase } from './directory-layout.js'
 import { migrate } from './migrations/index.js'
-import { type Database, openDatabase, openSerializedDatabase } from './open.js'
+import { type Database, openDatabase, openSerializedDatabase, startWal } from './open.js'
+import { packHistory } from './pack-history.js'
 import { removeLeftovers } from './snapshot/snapshot-files.js'
-import type { OpenStoreOptions } from './types.js'
+import type { OpenStoreOptions, StoreDependencies } from './types.js'
 
 export const IN_MEMORY = ':memory:'
 const MIGRATION_CACHE_BYTES = 16 << 20
@@ -15,6 +16,21 @@ export async function openState(options: OpenStoreOptions): Promise<Database> {
   if (directory !== IN_MEMORY) return openStateFile(directory, cacheBytes)
   const db = openSerializedDatabase(image ?? emptyImage(), cacheBytes)
   migrate(db)
+  return db
+}
+
+/** Like `openState`, and also does all other work that syncs files on this thread, before the node begins to serve. */
+export async function openStateToServe(
+  options: OpenStoreOptions,
+  log: StoreDependencies['log'],
+): Promise<Database> {
+  const db = await packHistory(await openState(options), options.cachePagesBytes, log)
+  try {
+    if (!db.memory) startWal(db)
+  } catch (error) {
+    db.close()
+    throw error
+  }
   return db
 }
 

@@ -17,7 +17,7 @@ export const DRIVER: string =
   Number(process.versions.napi) >= 10 ? 'better-sqlite3' : '.sqlite-12/node_modules/better-sqlite3'
 /** "IPAM" in the file header, so that another program's database is never mistaken for ours. */
 export const APPLICATION_ID = 0x4950414d
-/** How long a statement waits for a lock. The checkpoint worker holds one for two fsyncs when it resets the WAL. */
+/** How long a statement waits for another program's lock. A node's own threads take turns without it. */
 const BUSY_TIMEOUT_MS = 5000
 const BRIEF_USE_CACHE_BYTES = 16 << 20
 
@@ -111,6 +111,14 @@ export function isDiskError(error: unknown): boolean {
 /** Moves the write-ahead log into the file, durably. @returns false if another connection kept it from finishing */
 export function emptyWal(db: Database): boolean {
   return db.pragma('wal_checkpoint(TRUNCATE)', { simple: true }) === 0
+}
+
+/**
+ * Commits a write that changes nothing. The first commit into an empty or fully copied write-ahead log syncs the log's
+ * header, so after this call the next writer does not have to.
+ */
+export function startWal(db: Database): void {
+  db.pragma(`user_version = ${db.pragma('user_version', { simple: true })}`)
 }
 
 function setPragmas(db: Database, { mode, cacheBytes }: OpenOptions): void {

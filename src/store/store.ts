@@ -2,7 +2,7 @@
 // transaction holds one or more whole batches plus the applied index. Reads and scans use the same rows. A snapshot
 // replaces everything atomically.
 import { needsOwnLedger, type RehearsalTerms } from '../ledger/index.js'
-import { assert, pathExists, type Release, type StateSlice } from '../lib/index.js'
+import { assert, orAborted, pathExists, type Release, type StateSlice } from '../lib/index.js'
 import {
   type ApplyEntry,
   type Index,
@@ -26,9 +26,8 @@ import {
   rehearseInMemory,
 } from './dry-run/rehearsals.js'
 import { LiveState } from './live-state.js'
-import { type Database, openSerializedDatabase } from './open.js'
-import { IN_MEMORY, openState, openStateAt } from './open-state.js'
-import { packHistory } from './pack-history.js'
+import { type Database, openDatabase, openSerializedDatabase } from './open.js'
+import { IN_MEMORY, openStateToServe } from './open-state.js'
 import { PendingStateHash } from './pending-state-hash.js'
 import type { Reads } from './reads/reads.js'
 import { RuleFailures } from './rule-failures.js'
@@ -65,7 +64,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   /** Once set, the store is unusable, because the ledger's memory may be ahead of the rows. */
   #failure: Error | null = null
   readonly #ruleFailures: RuleFailures
-  #isLoading = false
+  #reloading: Promise<void> | null = null
   #isClosed = false
 
   private constructor(options: OpenStoreOptions, dependencies: StoreDependencies, live: LiveState) {
@@ -96,8 +95,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     const onBroken = (error: Error, state: LiveState) => {
       if (store !== null) store.#onBroken(error, state)
     }
-    const { log } = dependencies
-    const db = await packHistory(await openState(options), options.cachePagesBytes, log)
+    const db = await openStateToServe(options, dependencies.log)
     const live = await LiveState.open(db, options, { ...dependencies, onBroken })
     store = new Store(options, dependencies, live)
     store.#startIndexingEarly()
@@ -137,7 +135,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   }
 
   get isLoading(): boolean {
-    return this.#isLoading
+    return this.#reloading !== null
   }
 
   get failedIndex(): Index {
@@ -151,13 +149,14 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
    *
    * If a command's rule throws, the command is rolled back, the ledger's in-memory data is reloaded from SQLite, and
    * the command is retried. If it throws again, it is refused.
-   * @returns a promise if the ledger has to be reloaded; nothing else may be applied until that has settled
+   * @returns a promise if writes are paused or the ledger is reloaded; apply nothing else until it has settled
    * @throws if an entry cannot be applied or the disk fails; the batch is rolled back and the store becomes unusable
    */
   apply(entries: readonly ApplyEntry[]): Promise<void> | undefined {
     this.#assertUsable()
-    assert(!this.#isLoading, 'nothing is applied while the ledger loads')
-    const { appliedIndex } = this.#live
+    assert(!this.isLoading, 'nothing is applied while the ledger loads')
+    const { appliedIndex, pauseEnded } = this.#live
+    if (pauseEnded) return pauseEnded.then(() => (this.#isClosed ? undefined : this.apply(entries)))
     const unapplied = entries.filter(entry => entry.index > appliedIndex)
     if (unapplied.length === 0) return undefined
     // Split the batch at the index that `hashAt` is waiting for, so the hash sees exactly that state.
@@ -256,7 +255,12 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     const { command, principal } = question
     const needsCopy = this.reads.plan.isLongPreview(command, principal) || needsOwnLedger(command)
     const isInWorker = needsCopy && this.#options.directory !== IN_MEMORY
-    return isInWorker ? this.#previews.run(question, signal) : this.#live.preview(question)
+    if (isInWorker) return this.#previews.run(question, signal)
+    // A preview takes the write lock. Entries that waited for the same pause may start a reload of the ledger.
+    while (this.#live.pauseEnded ?? this.#reloading)
+      await orAborted(Promise.allSettled([this.#live.pauseEnded, this.#reloading]), signal)
+    this.#assertUsable()
+    return this.#live.preview(question)
   }
 
   /** The disk space that running rehearsals (dry runs of imports) may still use. */
@@ -319,15 +323,11 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   }
 
   #openReceived(mark: SnapshotMark): Promise<LiveState> {
-    const { cachePagesBytes } = this.#options
-    if (this.#snapshots instanceof FileSnapshots) {
-      return this.#snapshots.install(mark, path =>
-        this.#openLive(openStateAt(path, cachePagesBytes)),
-      )
-    }
-    return this.#openLive(
-      openSerializedDatabase(this.#snapshots.takeReceived(mark), cachePagesBytes),
-    )
+    const { cachePagesBytes: cacheBytes } = this.#options
+    const openFile = (path: string) => openDatabase(path, { mode: 'write', cacheBytes })
+    if (this.#snapshots instanceof FileSnapshots)
+      return this.#snapshots.install(mark, path => this.#openLive(openFile(path)))
+    return this.#openLive(openSerializedDatabase(this.#snapshots.takeReceived(mark), cacheBytes))
   }
 
   #openLive(db: Database): Promise<LiveState> {
@@ -377,14 +377,14 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     applied: readonly AppliedRequest[],
     entries: readonly ApplyEntry[],
   ): Promise<void> {
-    this.#isLoading = true
+    this.#reloading = this.#live.reload()
     try {
-      await this.#live.reload()
+      await this.#reloading
     } catch (error) {
       this.#live.guard.fail(error as Error)
       throw error
     } finally {
-      this.#isLoading = false
+      this.#reloading = null
     }
     if (this.#isClosed) return
     for (const listener of this.#listeners) listener(applied)

@@ -1,6 +1,7 @@
 // The main connection's write transaction. It stays open for several batches of log entries, which saves commits and
 // writes hot pages only once. It also saves storing most command outcomes: an outcome is kept for retries until the
 // node that sent the command confirms receipt, which usually happens before the commit.
+import { assert, type Deferred, deferred } from '../lib/index.js'
 import type { Clock } from '../raft/index.js'
 import type { ConnectionGuard } from './connection-guard.js'
 import type { Database, Statement } from './open.js'
@@ -35,6 +36,7 @@ export class Transaction {
   #workMs = 0
   #batchStartMs = 0
   #cancelTimer: () => void = () => {}
+  #pause: Deferred<void> | null = null
   /** While true every batch is committed at once. */
   isEager = false
 
@@ -45,12 +47,33 @@ export class Transaction {
     this.#commit = db.prepare('COMMIT')
   }
 
+  /** null if writing is allowed; otherwise resolves when the pause ends. Every writer must check this first. */
+  get pauseEnded(): Promise<void> | null {
+    return this.#pause?.promise ?? null
+  }
+
+  /**
+   * Commits, and allows no write until `resume`. Writers then wait for a promise, whereas waiting for SQLite's write
+   * lock would block the event loop.
+   * @throws as `commit`
+   */
+  pause(): void {
+    this.commit()
+    this.#pause ??= deferred<void>()
+  }
+
+  resume(): void {
+    this.#pause?.resolve()
+    this.#pause = null
+  }
+
   /** Call before each batch of entries. Makes sure that a transaction is open. */
   open(): void {
     const { guard, clock } = this.#dependencies
     guard.assertNotFailed()
     this.#batchStartMs = clock.monotonicMs()
     if (guard.expectsTransaction) return
+    assert(this.#pause === null, 'nothing is written during a pause')
     this.#begin.run()
     guard.expectsTransaction = true
     this.#entries = 0

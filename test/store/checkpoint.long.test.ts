@@ -98,7 +98,7 @@ t.test('the WAL is reset while entries keep arriving', async t => {
   let written = 0
   for (let at = 0; at < entries.length; at += 20) {
     const before = store.durableIndex()
-    store.apply(entries.slice(at, at + 20))
+    await store.apply(entries.slice(at, at + 20))
     written += 20
     if (at % 400 === 0) await store.checkpoint()
     t.ok(store.durableIndex() >= before)

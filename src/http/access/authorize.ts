@@ -46,7 +46,7 @@ export function authorize(call: Call, route: Route): Promise<void> | null {
   if (bearer !== null) return authorizeToken(call, route, route.permission, bearer)
   const session = sessionTokenOf(call)
   if (session !== null) return authorizeSession(call, route, route.permission, session)
-  if (takesBackupKey) throw askForBackupKey(call)
+  if (takesBackupKey) return askForBackupKey(call).then(refusal => Promise.reject(refusal))
   if (needsToken(call, route))
     throw unauthorized(route.permission, needsTokenBecauseOfProxy(call, route))
   requireKnownHost(call)

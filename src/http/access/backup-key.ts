@@ -3,7 +3,7 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { isIPv6 } from 'node:net'
 import { join, resolve } from 'node:path'
-import { BACKUP_KEY_FILE, type BackupKeyFile, replaceFile } from '../../lib/index.js'
+import { BACKUP_KEY_FILE, type BackupKeyFile, replaceFileAsync } from '../../lib/index.js'
 import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import { unauthorized } from './token-errors.js'
@@ -18,22 +18,21 @@ export class BackupKey {
     return sent.length === key.length && timingSafeEqual(sent, key)
   }
 
-  writeTo(directory: string, address: string): void {
+  writeTo(directory: string, address: string): Promise<void> {
     const content: BackupKeyFile = { key: this.#key, address }
-    const options = { mode: 0o600, fsync: false }
-    replaceFile(join(directory, BACKUP_KEY_FILE), JSON.stringify(content), options)
+    return replaceFileAsync(join(directory, BACKUP_KEY_FILE), JSON.stringify(content), 0o600)
   }
 }
 
 /** Writes the key file. @returns the refusal for a local client without a token, which says where the file is */
-export function askForBackupKey({ app, request }: Call): ApiError {
+export async function askForBackupKey({ app, request }: Call): Promise<ApiError> {
   const { dataDirectory } = app.options
   if (dataDirectory === null) return unauthorized('admin')
   const directory = resolve(dataDirectory)
   const { localAddress = '', localPort } = request.socket
   const host = isIPv6(localAddress) ? `[${localAddress}]` : localAddress
   try {
-    app.backupKey.writeTo(directory, `${host}:${localPort}`)
+    await app.backupKey.writeTo(directory, `${host}:${localPort}`)
   } catch (error) {
     app.log.warn({ error }, 'the key for backups without sign-in could not be written')
     return unauthorized('admin')

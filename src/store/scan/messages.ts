@@ -11,7 +11,10 @@ export type WorkerRequest =
   | { readonly type: 'next'; readonly scan: number }
   | { readonly type: 'close'; readonly scan: number }
   | { readonly type: 'hash'; readonly scan: number; readonly slice?: StateSlice | undefined }
-  | { readonly type: 'checkpoint'; readonly reset: boolean; readonly truncate?: boolean }
+  | { readonly type: 'checkpoint' }
+  | ({ readonly type: 'reset' } & WalReset)
+  /** Does nothing. The reply shows that the worker has opened the file. */
+  | { readonly type: 'connect' }
   | { readonly type: 'stop' }
 
 export type CheckpointReport = {
@@ -20,8 +23,11 @@ export type CheckpointReport = {
   /** Pages in the write-ahead log since it was last reset, and how many of them are in the database file. */
   readonly walPages: number
   readonly movedPages: number
-  /** Whether the next commit restarts the write-ahead log. Only true if `reset` was requested. */
-  readonly didReset: boolean
+}
+
+export type WalReset = {
+  /** A larger file is cut to this size. Writing into an existing file is cheaper than growing it again. */
+  readonly keptBytes: number
 }
 
 /** The reply type for each request. */
@@ -32,6 +38,9 @@ export type WorkerAnswers = {
   close: null
   hash: StateHash
   checkpoint: CheckpointReport
+  /** Whether the write-ahead log was restarted. */
+  reset: boolean
+  connect: null
   stop: null
 }
 

@@ -1,8 +1,7 @@
 // Entry point of the state worker. Scans, hashes and checkpoints run here so that they do not delay Raft heartbeats.
 import { parentPort, workerData } from 'node:worker_threads'
 import { assert, unreachable } from '../../lib/index.js'
-import { type Database, openDatabase } from '../open.js'
-import { checkpoint } from './checkpoint.js'
+import { WorkerCheckpoints } from './checkpoint.js'
 import type {
   FromWorker,
   ToWorker,
@@ -12,14 +11,11 @@ import type {
 } from './messages.js'
 import { WorkerScans } from './worker-scans.js'
 
-/** Short, because a WAL reset holds the write lock while it waits for readers, blocking the main thread's commits. */
-const RESET_WAIT_MS = 50
-
 assert(parentPort !== null, 'the state worker is a worker thread')
 const port = parentPort
 const options = workerData as WorkerOptions
 const scans = new WorkerScans(options)
-const db = open()
+const checkpoints = open()
 
 async function answer(request: WorkerRequest): Promise<WorkerAnswers[WorkerRequest['type']]> {
   switch (request.type) {
@@ -33,10 +29,14 @@ async function answer(request: WorkerRequest): Promise<WorkerAnswers[WorkerReque
     case 'hash':
       return scans.hash(request.scan, request.slice)
     case 'checkpoint':
-      return checkpoint(db, request.reset, request.truncate)
+      return checkpoints.checkpoint()
+    case 'reset':
+      return checkpoints.reset(request)
+    case 'connect':
+      return null
     case 'stop':
       scans.closeAll()
-      db.close()
+      checkpoints.close()
       return null
     default:
       return unreachable(request, 'request to the state worker')
@@ -44,12 +44,9 @@ async function answer(request: WorkerRequest): Promise<WorkerAnswers[WorkerReque
 }
 
 /** @throws a cloneable error, which terminates the worker */
-function open(): Database {
-  const { databasePath, cacheBytes } = options
+function open(): WorkerCheckpoints {
   try {
-    const opened = openDatabase(databasePath, { mode: 'write', cacheBytes })
-    opened.pragma(`busy_timeout = ${RESET_WAIT_MS}`)
-    return opened
+    return new WorkerCheckpoints(options)
   } catch (error) {
     throw cloneable(error as Error)
   }

@@ -44,6 +44,12 @@ export type FileSnapshotsDependencies = {
 /** `PointStep` covers the steps of updating CURRENT. 'change-over' comes last, before the new state is put to use. */
 export type InstallStep = 'make-folder' | 'move-file' | 'open' | PointStep | 'change-over'
 
+type OpenedState = {
+  /** Makes the first write, which needs an fsync, in another thread. */
+  startWal(): Promise<void>
+  close(mode: 'rollback'): Promise<void>
+}
+
 export class FileSnapshots {
   readonly #directory: string
   readonly #dependencies: FileSnapshotsDependencies
@@ -102,18 +108,20 @@ export class FileSnapshots {
 
   /**
    * Opens the new state before updating CURRENT, so a broken snapshot never replaces a working state.
-   * @param open opens the state at a path
+   * @param open opens the state at a path, which has the current schema by then
    * @returns the opened state, once CURRENT durably points to it
    */
-  async install<State extends { close(mode: 'rollback'): Promise<void> }>(
+  async install<State extends OpenedState>(
     mark: SnapshotMark,
     open: (path: string) => Promise<State>,
   ): Promise<State> {
     const { onStep } = this.#dependencies
-    const path = await this.#move(mark)
+    const { path, header } = await this.#move(mark)
     onStep('open')
+    await runSnapshotJob({ type: 'migrate', path, header }, this.#closing.signal)
     const state = await open(path)
     try {
+      await state.startWal()
       await setCurrentDatabase(this.#directory, path, onStep)
       onStep('change-over')
       return state
@@ -123,8 +131,8 @@ export class FileSnapshots {
     }
   }
 
-  /** Moves the received, verified file into a new state folder. @returns its new path */
-  async #move(mark: SnapshotMark): Promise<string> {
+  /** Moves the received, verified file into a new state folder. */
+  async #move(mark: SnapshotMark): Promise<{ path: string; header: SnapshotHeader }> {
     const sink = this.#sink
     assert(sink?.isVerified === true, 'a snapshot is verified before it is installed')
     assert(sink.header.mark.index === mark.index, 'the verified snapshot is the one to install')
@@ -137,7 +145,7 @@ export class FileSnapshots {
     onStep('move-file')
     await rename(sink.path, path)
     this.#sink = null
-    return path
+    return { path, header: sink.header }
   }
 
   async close(): Promise<void> {

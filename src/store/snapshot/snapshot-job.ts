@@ -10,6 +10,8 @@ export type SnapshotJob =
   | { readonly type: 'convert'; readonly path: string; readonly release: Release }
   /** Verifies a received file against the sender's header, enables incremental vacuum in it, and makes it durable. */
   | { readonly type: 'verify'; readonly path: string; readonly header: SnapshotHeader }
+  /** Gives a verified file the current schema and a write-ahead log, durably. Its result is the given header. */
+  | { readonly type: 'migrate'; readonly path: string; readonly header: SnapshotHeader }
 
 export type SnapshotReport = { readonly header: SnapshotHeader } | { readonly error: string }
 

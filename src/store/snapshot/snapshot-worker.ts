@@ -1,5 +1,5 @@
-// A worker that creates, converts or verifies one snapshot file, then exits. A snapshot's "mark" is the last log entry
-// that it covers, with the membership at that entry.
+// A worker that creates, converts, verifies or migrates one snapshot file, then exits. A snapshot's "mark" is the last
+// log entry that it covers, with the membership at that entry.
 import { createHash } from 'node:crypto'
 import { closeSync, openSync, readSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
@@ -17,9 +17,14 @@ const CACHE_BYTES = 2 << 20
 const READ_BYTES = 1 << 20
 
 async function run(job: SnapshotJob): Promise<SnapshotHeader> {
+  if (job.type === 'migrate') {
+    const { migrateStateFile } = await import('../open-state.js')
+    migrateStateFile(job.path)
+    return job.header
+  }
   if (job.type === 'copy') copy(job.databasePath, job.path)
   if (job.type === 'convert') {
-    // Loaded on demand, because the other jobs need neither the migrations nor the ledger.
+    // Loaded on demand, because copying and verifying need neither the migrations nor the ledger.
     const { convertBackupCopy } = await import('../convert-to-older-schema.js')
     convertBackupCopy(job.path, job.release)
   }

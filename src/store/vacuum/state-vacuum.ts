@@ -20,7 +20,7 @@ const ADVICE_BYTES = 8 << 20
 
 export type StateVacuumDependencies = {
   readonly db: Database
-  readonly transaction: Pick<Transaction, 'commit' | 'isEager'>
+  readonly transaction: Pick<Transaction, 'commit' | 'pauseEnded'>
   readonly checkpointer: Pick<Checkpointer, 'run' | 'pendingPages' | 'truncateWal'>
   readonly room: DiskSpace
   readonly clock: Clock
@@ -72,8 +72,7 @@ export class StateVacuum {
   /** @returns the pause before the next call, in ms */
   async #advance(): Promise<number> {
     const { isAvailable, transaction } = this.#dependencies
-    // While commits are eager, the worker may hold the write lock.
-    if (!isAvailable() || transaction.isEager) return this.#intervalMs
+    if (!isAvailable() || transaction.pauseEnded !== null) return this.#intervalMs
     if (this.#phase === 'moving') return this.#movePages()
     if (this.#phase === 'checkpointing') return this.#startRound()
     await this.#watch()
@@ -86,7 +85,7 @@ export class StateVacuum {
       this.#checkedIndex = appliedIndex()
       this.#measure()
     } else if (this.#shouldTruncateWal) {
-      // Truncating blocks commits, so it has waited for an interval without writes.
+      // Truncating pauses the writes, so it has waited for an interval without writes.
       this.#shouldTruncateWal = !(await checkpointer.truncateWal())
     }
   }
