@@ -2,9 +2,10 @@
 // It keeps the address space (networks, their nesting and free space) in memory and everything else in rows.
 // A "claim" is an allocation of addresses or of a number; "rows" is the interface to the database.
 
+import { checkPrincipal } from './check-principal.js'
 import { refuseUngranted } from './core/access/command-scopes.js'
 import type { IdentityView } from './core/access/identities.js'
-import { actAs, originOf, refusePrincipal } from './core/access/principal.js'
+import { actAs, originOf } from './core/access/principal.js'
 import { replayFor } from './core/access/replays.js'
 import {
   type HolderFilter,
@@ -29,19 +30,19 @@ import type { ClusterIdentity, LedgerImage, LedgerRows } from './core/ports.js'
 import { runWithVersion } from './core/raise-version.js'
 import { rolledBack } from './core/rolled-back.js'
 import { Sessions } from './core/sessions.js'
-import { DERIVED_PERMISSION_VERSION } from './declarations/command-versions.js'
+import { TRIAL_LIMITS, Trial } from './core/trial.js'
 import type { CatalogueView } from './features/catalogue/catalogue.js'
 import type { TagUsesView } from './features/catalogue/tag-uses.js'
 import type { ZoneView } from './features/dns/zone-table.js'
 import { PendingRows } from './features/failures/pending-rows.js'
 import { freeNumbersOf } from './features/numbers/free-numbers.js'
-import { needsOwnLedger, nextBlock } from './features/previews.js'
+import { admitToTrial, needsOwnLedger, nextBlock } from './features/previews.js'
 import { RegionView } from './features/regions/region-view.js'
 import type { PruneScanRange } from './features/upkeep/commands.js'
 import { type PrunableClaimSearch, searchPast } from './features/upkeep/prune-ended.js'
 import { emptyState, loadState } from './ledger-memory.js'
 import { PlanView } from './plan-view.js'
-import { commandTable, refuseCommand, requireKnownCommand, runRule } from './registry.js'
+import { commandTable, runRule } from './registry.js'
 import type { Address } from './space/address/address-text.js'
 import type { AddressRange, Cidr } from './space/address/range.js'
 import { type AddressCounts, figuresOf } from './space/networks/network-figures.js'
@@ -95,7 +96,7 @@ export class Ledger {
     return this.sessions.once(
       request,
       revision,
-      () => this.checkPrincipal(request, stamp) ?? this.decide(request, stamp),
+      () => checkPrincipal(this.state, request, stamp) ?? this.decide(request, stamp),
     )
   }
 
@@ -105,8 +106,19 @@ export class Ledger {
    * @param stamp its time is the cluster time
    */
   rehearse(request: Request, stamp: LogEntryStamp): Outcome {
-    const run = (): Outcome => this.checkPrincipal(request, stamp) ?? this.decide(request, stamp)
+    const run = (): Outcome =>
+      checkPrincipal(this.state, request, stamp) ?? this.decide(request, stamp)
     return rolledBack(this.rows, needsOwnLedger(request.command) ? null : this.state, run)
+  }
+
+  /**
+   * Like `rehearse`, but does only a limited amount of work, and can roll back the memory for every command.
+   * @returns null if the command is too large, or if `needsOwnLedger` and it passes its first checks
+   */
+  tryToRehearse(request: Request, stamp: LogEntryStamp, limits = TRIAL_LIMITS): Outcome | null {
+    const run = (trial: Trial): Outcome =>
+      checkPrincipal(this.state, request, stamp) ?? this.decide(request, stamp, trial)
+    return rolledBack(this.rows, this.state, () => new Trial(limits, admitToTrial).run(run))
   }
 
   /** Refuses a request with `internal-error`. Call it instead of `execute` if a bug makes `execute` throw. */
@@ -342,28 +354,12 @@ export class Ledger {
     return { revision, originalRevision: revision, ok: false, refusal: { code: 'internal-error' } }
   }
 
-  /**
-   * Refuses the request if its signed-in user or token (the `principal`) is no longer authorized. Runs before a stored
-   * outcome is replayed, since the caller may no longer be allowed to see it.
-   */
-  private checkPrincipal(
-    { principal, version, command }: Request,
-    { revision, timeMs }: LogEntryStamp,
-  ): Outcome | null {
-    if (principal === null) return null
-    const { identities } = this.state
-    let refusal = refusePrincipal(identities, principal, timeMs)
-    if (refusal === null && Math.max(version, this.version()) >= DERIVED_PERMISSION_VERSION) {
-      // A command of an unknown version may need other permissions than this node would check. The node must therefore
-      // stop, instead of refusing a command that newer nodes apply.
-      requireKnownCommand(version, command)
-      refusal = refuseCommand(identities, principal, command)
-    }
-    return refusal && { revision, originalRevision: revision, ok: false, refusal }
-  }
-
   /** Replays the outcome of a known Idempotency-Key, or else checks the caller's grants and runs the rule. */
-  private decide(request: Request, { revision, timeMs }: LogEntryStamp): Outcome {
+  private decide(
+    request: Request,
+    { revision, timeMs }: LogEntryStamp,
+    trial: Trial | null = null,
+  ): Outcome {
     const version = Math.max(request.version, this.version())
     const context = new CommandContext(
       this.rows,
@@ -374,12 +370,14 @@ export class Ledger {
       version,
       commandTable,
     )
+    context.trial = trial
     actAs(context, request.principal)
     const replayed = request.idempotency && replayFor(context, request.idempotency)
     if (replayed?.ok) noteReplay(context, request.command, replayed.result)
     if (replayed !== null) return replayed
     const decision =
       refuseUngranted(context, request.command) ??
+      trial?.admit(context, request.command) ??
       runWithVersion(context, request.version, () => runRule(context, request))
     // After a rule that threw has been fixed, it returns `internal-error` for the old command versions. Replaying the
     // log must then leave the same state as `refuseAsBug` did originally.

@@ -29,6 +29,7 @@ import { type HostsAt, hostsAt } from './core/dns/hosts-at.js'
 import type { Allocation, Network, NumberClaim, NumberPool, Vrf } from './core/entities.js'
 import type { Change } from './core/history/change.js'
 import type { Outcome, Refusal } from './core/outcomes.js'
+import { limitReads } from './core/size-limit.js'
 import { COMMAND_VERSION } from './declarations/command-versions.js'
 import { TIME_MS_MAX } from './declarations/iso-time.js'
 import type { DeletionCommand } from './features/deletion/commands.js'
@@ -40,7 +41,7 @@ import { firstThingIn } from './features/imports/import-copy.js'
 import type { NetworkEffects } from './features/networks/network-effects.js'
 import { prepareSubnet } from './features/networks/subnets.js'
 import { networksInVlan, type Vlan, vlanOf } from './features/networks/vlan-links.js'
-import { isLongPreview, type NetworkCommand, prepareNetworkCommand } from './features/previews.js'
+import { type NetworkCommand, prepareNetworkCommand } from './features/previews.js'
 import type { Fullness } from './features/ranges/range-view.js'
 import type { SightingReads } from './features/sightings/entities.js'
 import { NextFreeView } from './next-free-view.js'
@@ -347,15 +348,13 @@ export class PlanView extends NextFreeView {
     return previewDeletion(this.#context(principal, 0, nowMs), command)
   }
 
-  /** Whether a preview would keep other requests waiting. */
-  isLongPreview(command: Command, principal: Principal | null): boolean {
-    return isLongPreview(this.#context(principal), command)
-  }
-
-  /** Like `preview`, but only what happens to the networks; null if the command would be refused. */
-  effectsOf(command: NetworkCommand): NetworkEffects | null {
-    const prepared = prepareNetworkCommand(this.#context(null, 0, TIME_MS_MAX), command)
-    return isFailure(prepared) ? null : prepared.effects()
+  /** Like `preview`, but only what happens to the networks. It reads no more than the command's undo may change. */
+  effectsOf(command: NetworkCommand): NetworkEffects | Refused {
+    const context = this.#context(null, 0, TIME_MS_MAX)
+    const prepared = limitReads(context, command.type, () =>
+      prepareNetworkCommand(context, command),
+    )
+    return isFailure(prepared) ? prepared : prepared.effects()
   }
 
   /** Why the command would be refused; null if it would be applied. */

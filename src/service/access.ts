@@ -23,6 +23,7 @@ import { SearchIndexBusyError } from '../store/index.js'
 import { isSessionOver } from './access/stored-password.js'
 import { type ImportRun, runsImport } from './addresses/hosts/import-steps.js'
 import { MemberImports } from './addresses/hosts/member-imports.js'
+import type { DryRun } from './dry-run.js'
 import type { OpenSink } from './history/changes/watch-hub.js'
 import type { MemoryReservation } from './memory-budget.js'
 import { Refused, replayedFrom } from './refusals.js'
@@ -68,8 +69,8 @@ export class Access {
   warnings: Warning[] | null = null
   /** Names the request if it stalls the process. Code that resumes after a wait switches back to it. */
   activity: string | null = null
-  /** Takes the gateway's place during a dry run, so that no command reaches the log. */
-  rehearse: ((command: Command, context: SubmitContext) => Promise<Outcome>) | null = null
+  /** Set while a dry run has its turn. */
+  rehearsal: DryRun | null = null
   /** Caches the filtered view until the caller's rights change or a snapshot replaces the store's `reads`. */
   #scope: { readonly visibility: Visibility; readonly view: View; readonly reads: Reads } | null =
     null
@@ -110,6 +111,11 @@ export class Access {
     return this.caller?.user.username ?? ANONYMOUS
   }
 
+  /** Whose share of the node's budgets this request uses: the user's, or the address's if there is none. */
+  get callerKey(): string {
+    return this.caller === null ? (this.client.address ?? '') : `#${this.caller.user.id}`
+  }
+
   /** The namespace of the caller's idempotency keys. Uses the id, as names get reused; `#` avoids name clashes. */
   get idempotencyScope(): string {
     if (this.caller === null) return ANONYMOUS
@@ -125,7 +131,8 @@ export class Access {
    * @throws GatewayError, Refused
    */
   async read(consistency = LINEARIZABLE, timeoutMs = this.timeoutMs): Promise<View> {
-    const { level, freshnessMs, minRevision } = consistency
+    // A dry run has made a linearizable read before its turn began.
+    const { level, freshnessMs, minRevision } = this.rehearsal === null ? consistency : LOCAL_READ
     if (this.caller !== null && level === 'none') await this.#awaitLeaderAfterStartup()
     const context = { level, freshnessMs, minRevision, timeoutMs }
     this.revision = await this.service.internal.gateway.read(context)
@@ -145,10 +152,9 @@ export class Access {
     return this.service.watchHub.begin(this, position, open)
   }
 
-  /** An empty reservation in the node's memory budget. It counts for the user, or for the address if there is none. */
+  /** An empty reservation in the node's memory budget. */
   openReservation(): MemoryReservation {
-    const owner = this.caller === null ? (this.client.address ?? '') : `#${this.caller.user.id}`
-    return this.service.memory.open(owner)
+    return this.service.memory.open(this.callerKey)
   }
 
   /** Runs `work` while it holds bytes of the memory budget. @throws ServiceRefused memory-budget-used */
@@ -235,7 +241,7 @@ export class Access {
    * authorized.
    */
   storedOutcome(key: IdempotencyKey): Outcome | null {
-    if (this.rehearse !== null) return null
+    if (this.rehearsal !== null) return null
     const { plan } = this.service.internal.store.reads
     const outcome = plan.storedOutcome(key, this.principal, this.revision)
     return outcome && this.#redactOutcome(outcome, true)
@@ -294,7 +300,8 @@ export class Access {
 
   #propose(command: Command, context: SubmitContext): Promise<Outcome> {
     return (
-      this.rehearse?.(command, context) ?? this.service.internal.gateway.submit(command, context)
+      this.rehearsal?.submit(command, context) ??
+      this.service.internal.gateway.submit(command, context)
     )
   }
 

@@ -12,26 +12,45 @@ import {
   type Outcome,
 } from '../ledger/index.js'
 import { assert } from '../lib/index.js'
-import { NoRoomError, type Preview } from '../store/index.js'
+import { NoRoomError, type Preview, type PreviewQuestion } from '../store/index.js'
 import type { Access } from './access.js'
-import { Refused, ServiceRefused } from './refusals.js'
+import type { EndTurn } from './previews/turn-queue.js'
+import { ServiceRefused } from './refusals.js'
 import { requireVersion } from './require-version.js'
 
 export type DryRunRefusal =
   | { readonly code: 'no-dry-run' }
   | { readonly code: 'no-room-for-dry-run' }
+  | { readonly code: 'too-many-previews' }
+
+/** A dry run that is under way. */
+export type DryRun = {
+  /** Takes the gateway's place, so that no command reaches the log. */
+  readonly submit: (command: Command, context: SubmitContext) => Promise<Outcome>
+  readonly endTurn: EndTurn
+}
+
+/** What a dry run wants to know besides the outcome. */
+type Extras = Pick<PreviewQuestion, 'effectsOf' | 'contentsOf'>
 
 /** Unwinds a write whose command would be accepted, since the code after it expects to find the change. */
 class Accepted extends Error {}
 
 /** Runs `write` up to its first accepted command, and leaves the warnings in `access`. @throws as `write` would */
 export async function dryRun(access: Access, write: () => unknown): Promise<void> {
-  await rehearsing(access, write, async (command, context) => {
-    const { outcome } = await preview(access, command, context, null)
-    if (!outcome.ok) return outcome
-    access.warn(outcome.warnings)
-    throw new Accepted()
-  })
+  await untilAccepted(access, write, () => ({}))
+}
+
+/** Like `dryRun`, for a `write` that submits a deletion. @returns what it would delete @throws as `write` would */
+export async function dryRunOfDeletion(
+  access: Access,
+  write: () => unknown,
+): Promise<DeletionPreview> {
+  const accepted = await untilAccepted(access, write, command => ({
+    contentsOf: command as DeletionCommand,
+  }))
+  assert(accepted?.contents !== undefined, 'the write has submitted its deletion')
+  return accepted.contents
 }
 
 /**
@@ -43,63 +62,104 @@ export async function dryRunOfNetworks(
   command: NetworkCommand,
   write: () => unknown,
 ): Promise<NetworkEffects> {
-  let effects: NetworkEffects | null = null
-  await rehearsing(access, write, async (submitted, context) => {
+  let effects: NetworkEffects | undefined
+  await rehearsing(access, write, async (submitted, ask) => {
     // A second attempt, with another revision of If-Match, differs from `command`.
     const effectsOf = submitted.type === command.type ? (submitted as NetworkCommand) : command
-    const answer = await preview(access, submitted, context, effectsOf)
+    const answer = await ask({ effectsOf })
     effects = answer.effects
     return answer.outcome
   })
-  assert(effects !== null, 'the write has submitted its command')
+  assert(effects !== undefined, 'the write has submitted its command')
   return effects
 }
 
-/** What the command would delete. Call it after `dryRun`, which has checked the caller. @throws Refused */
-export function contentsToDelete(access: Access, command: DeletionCommand): DeletionPreview {
-  const { service, principal } = access
-  const { plan } = service.internal.store.reads
-  const contents = plan.previewDeletion(command, principal, service.nowMs())
-  if ('refusal' in contents) throw new Refused(access.refusalAsSeen(contents.refusal))
-  return contents
+/** @returns null if `write` has ended without an accepted command */
+async function untilAccepted(
+  access: Access,
+  write: () => unknown,
+  extrasOf: (command: Command) => Extras,
+): Promise<Preview | null> {
+  let accepted: Preview | null = null
+  await rehearsing(access, write, async (command, ask) => {
+    const answer = await ask(extrasOf(command))
+    if (!answer.outcome.ok) return answer.outcome
+    access.warn(answer.outcome.warnings)
+    accepted = answer
+    throw new Accepted()
+  })
+  return accepted
 }
 
+/** Every dry run passes through here, so none can avoid the node's budget for previews. */
 async function rehearsing(
   access: Access,
   write: () => unknown,
-  rehearse: (command: Command, context: SubmitContext) => Promise<Outcome>,
+  onSubmit: (command: Command, ask: (extras: Extras) => Promise<Preview>) => Promise<Outcome>,
 ): Promise<void> {
-  const outer = access.rehearse
-  access.rehearse = rehearse
+  // A request with both the prefix and the parameter has its turn already.
+  const outer = access.rehearsal
+  const gone = new AbortController()
+  const unsubscribe = access.client.onGone(reason => gone.abort(reason))
+  let endTurn: EndTurn | undefined
   try {
+    if (outer === null) {
+      // This is the only read that asks the leader, so that no turn has to wait for the network.
+      await access.read()
+      endTurn = await access.service.previews.handlers.take(access.callerKey, gone.signal)
+    }
+    const turn = { signal: gone.signal, end: outer?.endTurn ?? (endTurn as EndTurn) }
+    access.rehearsal = {
+      endTurn: turn.end,
+      submit: (command, context) =>
+        onSubmit(command, extras => preview(access, { command, ...extras }, context, turn)),
+    }
+    await access.read()
     await write()
   } catch (error) {
     if (!(error instanceof Accepted)) throw error
   } finally {
-    access.rehearse = outer
+    access.rehearsal = outer
+    endTurn?.()
+    unsubscribe()
   }
 }
 
+/** Tries the command on the main thread, which checks its target and the caller, and uses a copy only if it must. */
 async function preview(
   access: Access,
-  command: Command,
+  asked: Extras & { readonly command: Command },
   { origin, principal = null, version = 1 }: SubmitContext,
-  effectsOf: NetworkCommand | null,
+  { signal, end: endTurn }: { readonly signal: AbortSignal; readonly end: EndTurn },
 ): Promise<Preview> {
+  const { command } = asked
   if (!isPreviewable(command)) throw new ServiceRefused({ code: 'no-dry-run' })
-  const { service, client } = access
+  const { service, client, callerKey } = access
+  const { previews } = service
   const { store } = service.internal
-  do await access.read()
-  while (store.isLoading)
-  requireVersion(store.reads, Math.max(version, commandVersionOf(command, principal)))
-  const gone = new AbortController()
-  const unsubscribe = client.onGone(reason => gone.abort(reason))
-  try {
-    const question = { command, principal, origin, nowMs: service.nowMs(), effectsOf }
-    return await store.preview(question, gone.signal)
-  } catch (error) {
-    throw error instanceof NoRoomError ? new ServiceRefused({ code: 'no-room-for-dry-run' }) : error
-  } finally {
-    unsubscribe()
+  const currentQuestion = async (): Promise<PreviewQuestion> => {
+    do await access.read()
+    while (store.isLoading)
+    requireVersion(store.reads, Math.max(version, commandVersionOf(command, principal)))
+    return { ...asked, principal, origin, nowMs: service.nowMs() }
   }
+  const tried = await previews.rules.run(callerKey, signal, async () =>
+    store.tryPreview(await currentQuestion(), signal),
+  )
+  if (tried !== null) return tried
+  // Small previews need not wait while this one runs in another thread.
+  endTurn()
+  return previews.copies.run(callerKey, signal, async () => {
+    const reservation = previews.openReservation()
+    try {
+      await reservation.waitToResize(previews.bytesOfCopy(store.reads), client)
+      return await store.previewOnCopy(await currentQuestion(), signal)
+    } catch (error) {
+      throw error instanceof NoRoomError
+        ? new ServiceRefused({ code: 'no-room-for-dry-run' })
+        : error
+    } finally {
+      reservation.release()
+    }
+  })
 }

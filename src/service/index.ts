@@ -196,7 +196,7 @@ export {
   zoneSeenBy,
   zonesSeenBy,
 } from './dns/zones.js'
-export { contentsToDelete, dryRun, dryRunOfNetworks } from './dry-run.js'
+export { dryRun, dryRunOfDeletion, dryRunOfNetworks } from './dry-run.js'
 export { ADDRESS_LIST_ENTRIES_MAX, readAddressList } from './exports/address-list.js'
 export { scanExportEntries } from './exports/entries.js'
 export {

@@ -10,6 +10,7 @@ import { WatchHub } from './history/changes/watch-hub.js'
 import { MemoryBudget } from './memory-budget.js'
 import type { ServiceOptions } from './options.js'
 import type { ClusterFacts, RaftView, ServiceDependencies } from './ports.js'
+import { PreviewBudget } from './previews/preview-budget.js'
 import { Secrets } from './secrets.js'
 import type { View } from './view.js'
 
@@ -19,6 +20,7 @@ export class Service {
   readonly secrets: Secrets
   readonly watchHub: WatchHub
   readonly memory: MemoryBudget
+  readonly previews: PreviewBudget
   /** The users and keys against which tokens are checked. */
   readonly identities: IdentityView
   readonly startedMs: number
@@ -31,6 +33,7 @@ export class Service {
     this.raft = internal.raft
     this.cluster = internal.cluster
     this.memory = new MemoryBudget(options.memoryBudgetBytes, options.memoryWaitMs, internal.clock)
+    this.previews = new PreviewBudget(this.memory, internal.clock)
     this.watchHub = new WatchHub(internal.store)
     this.secrets = new Secrets(internal.identity)
     this.identities = identityView(internal.store, internal.identity.keys)

@@ -15,7 +15,7 @@ export {
   removeDerivedFiles,
 } from './convert-to-older-schema.js'
 export { removeDatabase, searchIndexFile, syncPath } from './directory-layout.js'
-export type { Preview } from './dry-run/preview.js'
+export type { Preview, PreviewQuestion } from './dry-run/preview.js'
 export type { Rehearsal } from './dry-run/rehearsals.js'
 export { SCHEMA_VERSION } from './migrations/index.js'
 export { loadDriver } from './open.js'

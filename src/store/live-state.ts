@@ -6,7 +6,12 @@ import { type ApplyEntry, type SnapshotMark, type StateTime, systemClock } from 
 import { BackgroundTasks } from './background-tasks.js'
 import { applyEntries } from './batch.js'
 import { ConnectionGuard } from './connection-guard.js'
-import { type Preview, type PreviewQuestion, previewWith } from './dry-run/preview.js'
+import {
+  type Preview,
+  type PreviewMethod,
+  type PreviewQuestion,
+  previewWith,
+} from './dry-run/preview.js'
 import { loadLedger } from './ledger-image.js'
 import type { Database } from './open.js'
 import type { HashNow } from './pending-state-hash.js'
@@ -209,15 +214,16 @@ export class LiveState {
   }
 
   /** Runs a command's rule and rolls it back. @throws what a bug in the rule causes, after which the state is usable */
-  preview(question: PreviewQuestion): Preview {
+  preview(question: PreviewQuestion, method: PreviewMethod): Preview | null {
     const { commandSavepoint } = this.#rows
-    // Only a state in memory gets here with such a command. One in a file uses a worker.
-    const ledger = needsOwnLedger(question.command) ? new Ledger(this.#rows) : this.#ledger
+    // Only a state in memory rehearses a whole command here. One in a file uses a worker.
+    const isDiscarded = method === 'rehearse' && needsOwnLedger(question.command)
+    const ledger = isDiscarded ? new Ledger(this.#rows) : this.#ledger
     if (ledger !== this.#ledger) for (const _ of loadLedger(ledger, this.#db));
     this.#transaction.open()
     commandSavepoint.begin()
     try {
-      const preview = previewWith(ledger, question, this.appliedIndex)
+      const preview = previewWith(ledger, method, question, this.appliedIndex)
       commandSavepoint.keep()
       this.#transaction.countEntries(0)
       return preview

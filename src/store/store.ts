@@ -1,7 +1,7 @@
 // The Raft state machine on SQLite. The ledger (the business rules) applies committed entries, and each SQLite
 // transaction holds one or more whole batches plus the applied index. Reads and scans use the same rows. A snapshot
 // replaces everything atomically.
-import { needsOwnLedger, type RehearsalTerms } from '../ledger/index.js'
+import type { RehearsalTerms } from '../ledger/index.js'
 import { assert, orAborted, pathExists, type Release, type StateSlice } from '../lib/index.js'
 import {
   type ApplyEntry,
@@ -251,16 +251,17 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.#rehearsals.start(terms, room, signal)
   }
 
-  async preview(question: PreviewQuestion, signal: AbortSignal): Promise<Preview> {
-    const { command, principal } = question
-    const needsCopy = this.reads.plan.isLongPreview(command, principal) || needsOwnLedger(command)
-    const isInWorker = needsCopy && this.#options.directory !== IN_MEMORY
-    if (isInWorker) return this.#previews.run(question, signal)
+  async tryPreview(question: PreviewQuestion, signal: AbortSignal): Promise<Preview | null> {
     // A preview takes the write lock. Entries that waited for the same pause may start a reload of the ledger.
     while (this.#live.pauseEnded ?? this.#reloading)
       await orAborted(Promise.allSettled([this.#live.pauseEnded, this.#reloading]), signal)
     this.#assertUsable()
-    return this.#live.preview(question)
+    return this.#live.preview(question, 'tryToRehearse')
+  }
+
+  async previewOnCopy(question: PreviewQuestion, signal: AbortSignal): Promise<Preview> {
+    if (this.#options.directory !== IN_MEMORY) return this.#previews.run(question, signal)
+    return this.#live.preview(question, 'rehearse') as Preview
   }
 
   /** The disk space that running rehearsals (dry runs of imports) may still use. */

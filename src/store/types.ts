@@ -96,9 +96,13 @@ export interface StoreView {
    */
   rehearse(terms: RehearsalTerms, room: RehearsalRoom, signal: AbortSignal): Promise<Rehearsal>
   /**
-   * Runs a command's rule and rolls it back. A long one runs in another thread, on a copy of the state. Not while
-   * `isLoading`.
+   * Runs a command's rule on the main thread, and rolls it back. Not while `isLoading`.
+   * @returns null if the command needs `previewOnCopy` @throws the signal's reason, or what a bug in the rule causes
+   */
+  tryPreview(question: PreviewQuestion, signal: AbortSignal): Promise<Preview | null>
+  /**
+   * Runs a command's rule in another thread, on a copy of the state. It takes a scan slot meanwhile.
    * @throws NoRoomError, ScanError, the signal's reason, or an I/O error; the state itself is unaffected
    */
-  preview(question: PreviewQuestion, signal: AbortSignal): Promise<Preview>
+  previewOnCopy(question: PreviewQuestion, signal: AbortSignal): Promise<Preview>
 }

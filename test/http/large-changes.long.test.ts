@@ -78,6 +78,24 @@ t.test('a rename that an earlier version accepted can be undone', async t => {
   t.same(await listed(admin, 'sites', 'slug'), ['bonn'])
 })
 
+t.test('the undo of a rename or a split is refused if too much has been added since', async t => {
+  const { admin, make, gateway } = await startScoped(t, 'manage')
+  await admin('PATCH networks/net-4', { site: 'kiel' })
+  const renamed = await make('sites/kiel/rename', { name: 'bonn' })
+  const split = await admin('POST networks/net-4/split', { prefix_length: 25 })
+  for (const _ of ids) gateway.apply(heavyHost(5, { tags: ['site=bonn'] }))
+  const undos = [
+    [renamed.revision, /inherit/],
+    [split.headers.get('ipam-revision'), /all_usable/],
+  ] as const
+  for (const [revision, advice] of undos)
+    for (const prefix of ['/dry-run', ''])
+      t.match(await admin(`POST ${prefix}/api/v1/changes/${revision}/undo`, {}), tooLarge(advice))
+  for (const id of ids.slice(0, 20)) await admin(`PATCH allocations/${id}`, { tags: ['site='] })
+  await make(`changes/${renamed.revision}/undo`, {})
+  t.same(await listed(admin, 'sites', 'slug'), ['kiel'])
+})
+
 t.test('an undo checks permissions before it reads a large revision', async t => {
   const { admin, anna, make, grant, gateway, office, asking } = await startScoped(t, 'manage')
   await office.addUser('otto', 'user')

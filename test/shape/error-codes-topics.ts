@@ -205,7 +205,7 @@ export const topics: readonly Topic[] = [
     words: {
       'no-dry-run': 'The request cannot be sent under `/dry-run`.',
       'no-room-for-dry-run':
-        'The dry run of a large network needs a temporary copy of the state. Free some disk space, or ask another node.',
+        'A large dry run needs a temporary copy of the state. Free some disk space, or ask another node.',
       'no-room-for-import':
         'A node has too little disk space for this upload. Free disk space, or send a smaller file.',
       'import-under-way': 'This node is reading other files. Retry in a moment.',

@@ -146,6 +146,14 @@ const serviceErrors: ServiceErrors = {
       'no-room-for-dry-run',
       'A dry run of this size needs a copy of the state, and this node has too little disk space for one. Nothing was changed.',
     ),
+  'too-many-previews': () =>
+    new ApiError(
+      503,
+      'overloaded',
+      'Too many previews are waiting on this node. Nothing was changed; try again, and send fewer at a time.',
+      { outcome: 'known' },
+      ['Retry-After', '2'],
+    ),
   'site-changing': () =>
     new ApiError(409, 'site-changing', 'The site kept changing, so it was not renamed. Try again.'),
   'partly-pruned': ({ revision, oldestRevision }) =>

@@ -40,7 +40,11 @@ export function decideSteps<Step>(
 }
 
 export function decideStep(context: CommandContext, step: StepCommand): Decision {
-  return refuseUngranted(context, step) ?? context.commands[step.type].rule(context, step)
+  return (
+    refuseUngranted(context, step) ??
+    context.trial?.admit(context, step) ??
+    context.commands[step.type].rule(context, step)
+  )
 }
 
 function tooMany(rows: number, rowsMax: number): Refused {

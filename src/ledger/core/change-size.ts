@@ -3,8 +3,11 @@
 import type { Image } from '../declarations/image.js'
 import { utf8Bytes } from '../declarations/utf8-bytes.js'
 
+/** Ends a rule on purpose. Unlike after the error of a bug, what the rule has written is rolled back in memory too. */
+export class RuleInterruptedError extends Error {}
+
 /** Ends a rule that has exceeded its limit. Only `limitSize` sets a limit, and it turns this error into a refusal. */
-export class TooManyBytesError extends Error {
+export class TooManyBytesError extends RuleInterruptedError {
   override readonly name = 'TooManyBytesError'
 }
 

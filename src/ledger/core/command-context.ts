@@ -25,7 +25,7 @@ import type { Holdings } from './access/holdings.js'
 import type { Identities } from './access/identities.js'
 import type { Principal } from './access/identity.js'
 import type { Rights } from './access/rights.js'
-import { type ChangeSize, TooManyBytesError } from './change-size.js'
+import { type ChangeSize, RuleInterruptedError } from './change-size.js'
 import { type FreedAddresses, noteFreedAddresses } from './choice/freed-addresses.js'
 import type { DeletionTable } from './claims/deletion-table.js'
 import { indexHolders } from './claims/holder-index.js'
@@ -41,6 +41,7 @@ import type { ClusterIdentity, LedgerRows } from './ports.js'
 import type { ReadBudget } from './read-budget.js'
 import { indexRecord, indexZone, type ReferenceIndex } from './references/reference-index.js'
 import type { Taken } from './taken.js'
+import type { Trial } from './trial.js'
 import { WARNINGS_MAX, type Warning } from './warnings.js'
 
 /** The ledger's in-memory state, apart from sessions. */
@@ -123,8 +124,10 @@ export class CommandContext {
   taken: Taken[] | null = null
   /** Collects what a team member's command or import step writes; null for other callers. */
   hostChanges: HostChanges | null = null
-  /** Measures what the command records; null unless it can change many objects, and in an undo. */
+  /** Measures what the command records; null unless `runMeasured` limits its size. */
   size: ChangeSize | null = null
+  /** Limits the work of a preview on the node's own ledger; null for a real command. */
+  trial: Trial | null = null
   /** The addresses that the command has freed so far; null until the first. */
   freed: FreedAddresses | null = null
   /** How many rows the command has read for each purpose; null until the first. */
@@ -205,7 +208,7 @@ export class CommandContext {
    * Writes an audit log entry, and updates the indexes that are derived from changes. Call it for every change, in
    * order. `before` is null on creation, and `after` is null on deletion.
    * @param regionId for an address allocation, its region if any
-   * @throws TooManyBytesError
+   * @throws RuleInterruptedError
    */
   record(
     action: ChangeAction,
@@ -216,6 +219,7 @@ export class CommandContext {
     regionId: number | null = null,
   ): void {
     this.size?.add(before, after)
+    this.trial?.addChange(before, after)
     const { revision, timeMs, origin } = this
     const n = this.changeCount
     const change = { revision, n, timeMs, origin, action, entity, entityId, before, after }
@@ -304,18 +308,18 @@ export class CommandContext {
     this.networkChanges?.delete(this.revision)
   }
 
-  /** @returns whether the writes were kept @throws the `TooManyBytesError` of `run`, after the rollback */
+  /** @returns whether the writes were kept @throws the `RuleInterruptedError` of `run`, after the rollback */
   #attempt(run: () => boolean): boolean {
     const [changeCount, { cluster }] = [this.changeCount, this.state]
     let committed = false
-    let tooManyBytes: TooManyBytesError | undefined
+    let interruption: RuleInterruptedError | undefined
     this.rows.atomically(() => {
       this.state.undo.attempt(() => {
         try {
           committed = run()
         } catch (error) {
-          if (!(error instanceof TooManyBytesError)) throw error
-          tooManyBytes = error
+          if (!(error instanceof RuleInterruptedError)) throw error
+          interruption = error
         }
         return committed
       })
@@ -324,7 +328,7 @@ export class CommandContext {
       if (!committed && this.version >= CLUSTER_ROLLBACK_VERSION) this.state.cluster = cluster
       return committed
     })
-    if (tooManyBytes !== undefined) throw tooManyBytes
+    if (interruption !== undefined) throw interruption
     return committed
   }
 }

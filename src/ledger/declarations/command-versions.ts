@@ -273,6 +273,9 @@ export const FORMER_GATEWAY_VERSION = 21
 /** From this version, a host keeps its site and tenant unless a command names them, or the command is refused. */
 export const KEPT_LABELS_VERSION = 21
 
+/** From this version, an undo that renames a site or reshapes a network has the same limit in bytes as other changes. */
+export const UNDO_SIZE_VERSION = 21
+
 /** From this version, zones follow a network that grows or moves, if the caller may change them. */
 export const ZONES_FOLLOW_VERSION = 21
 

@@ -1,4 +1,4 @@
-// Says which commands have a preview, and what a command would do to networks.
+// Says which commands have a preview, which of them need a copy of the state, and what a command would do to networks.
 
 import { isFailure } from '../../lib/index.js'
 import { placeOfNetwork } from '../core/access/places.js'
@@ -9,10 +9,13 @@ import { checkMayAllocate } from '../core/claims/region-checks.js'
 import type { CommandContext } from '../core/command-context.js'
 import type { Command } from '../core/commands.js'
 import type { Refused } from '../core/decision.js'
+import { NeedsCopyError, type Trial } from '../core/trial.js'
 import { parseCidr } from '../space/address/cidr-text.js'
 import type { Cidr } from '../space/address/range.js'
 import type { NetworkNode } from '../space/networks/network-node.js'
 import { nodesWithin } from '../space/networks/tree-queries.js'
+import { keyToRevoke, seenKey } from './dns/updates/zone-keys.js'
+import { userToDelete } from './identity/users.js'
 import { prepareCreation } from './networks/network-creation.js'
 import { prepareDeletion } from './networks/network-deletion.js'
 import type { Prepared } from './networks/network-effects.js'
@@ -24,39 +27,74 @@ import {
   prepareSplit,
 } from './networks/network-reshaping.js'
 import { checkBlockLength } from './pools/blocks.js'
-import type { TransactionStep } from './transactions/commands.js'
+import { poolToDelete } from './pools/pools.js'
+import { teamToDelete } from './teams/teams.js'
 
 export type NetworkCommand =
   Command<`network.${'create' | 'resize' | 'split' | 'merge' | 'move' | 'delete'}`>
 
 /**
- * The commands that have a preview, besides the steps of transactions. After most of them the ledger's memory can be
- * rolled back, which the random walk checks. The others are previewed with a ledger that is then discarded.
+ * The commands whose changes to the ledger's memory cannot be rolled back, so that they are previewed with a ledger
+ * that is then discarded. Loading one is expensive, so each names the check with which its rule begins. That check
+ * must write nothing, and runs on the node's own ledger first.
  */
-export const PREVIEWS: ReadonlyMap<Command['type'], 'rollback' | 'discard'> = new Map([
-  ['transaction', 'rollback'],
-  ['network.split', 'rollback'],
-  ['network.delete-with-contents', 'rollback'],
-  ['site.delete', 'rollback'],
-  ['site.rename', 'rollback'],
-  ['deletion.undo', 'rollback'],
-  ['reservation.cancel', 'rollback'],
-  ['sightings.forget', 'rollback'],
-  ['webhook.delete', 'rollback'],
-  ['source.forget', 'rollback'],
-  ['pool.delete', 'discard'],
-  ['zone-key.delete', 'discard'],
-  ['zone-key.revoke', 'discard'],
-  ['team.delete', 'discard'],
-  ['user.delete', 'discard'],
+const FIRST_CHECKS = {
+  'pool.delete': poolToDelete,
+  'zone-key.delete': seenKey,
+  'zone-key.revoke': keyToRevoke,
+  'team.delete': teamToDelete,
+  'user.delete': userToDelete,
+} satisfies { readonly [Type in Command['type']]?: FirstCheck<Command<Type>> }
+
+type FirstCheck<Checked> = (context: CommandContext, command: Checked) => object | Refused
+
+/**
+ * The commands that have a preview, besides the steps of transactions. After those without a first check, the ledger's
+ * memory can be rolled back, which the random walk checks.
+ */
+export const PREVIEWS: ReadonlySet<string> = new Set([
+  ...([
+    'transaction',
+    'network.split',
+    'network.delete-with-contents',
+    'site.delete',
+    'site.rename',
+    'deletion.undo',
+    'reservation.cancel',
+    'sightings.forget',
+    'webhook.delete',
+    'source.forget',
+  ] satisfies Command['type'][]),
+  ...Object.keys(FIRST_CHECKS),
 ])
 
 /** Whether a preview of the command leaves the ledger's memory changed. */
 export function needsOwnLedger({ type }: Pick<Command, 'type'>): boolean {
-  return PREVIEWS.get(type) === 'discard'
+  return Object.hasOwn(FIRST_CHECKS, type)
 }
 
-function isNetworkCommand(command: Command | TransactionStep): command is NetworkCommand {
+/** Whether a copy of the state for the command's preview needs the rows that have ended, which can be most of it. */
+export function mayReadEnded(command: Command): boolean {
+  return !needsOwnLedger(command) && !isNetworkCommand(command)
+}
+
+/** Decides whether a trial may run the rule of a command or step; see `Trial.admit`. @throws NeedsCopyError */
+export function admitToTrial(
+  context: CommandContext,
+  command: Command,
+  trial: Trial,
+): Refused | null {
+  if (needsOwnLedger(command)) {
+    const check = FIRST_CHECKS[command.type as keyof typeof FIRST_CHECKS] as FirstCheck<Command>
+    const target = check(context, command)
+    if (isFailure(target)) return target as Refused
+    throw new NeedsCopyError()
+  }
+  for (const { liveClaims } of reshapedNodesOf(context, command)) trial.spend('claims', liveClaims)
+  return null
+}
+
+function isNetworkCommand(command: Command): command is NetworkCommand {
   return /^network\.(create|resize|split|merge|move|delete)$/.test(command.type)
 }
 
@@ -80,28 +118,15 @@ export function prepareNetworkCommand(
   }
 }
 
-/** A preview takes up to 0.1 ms for each allocation that the command reaches. */
-const QUICK_CLAIMS_MAX = 1000
-
-/** From memory alone. Every other command is limited to as many rows as a transaction. */
-export function isLongPreview(
-  context: CommandContext,
-  command: Command | TransactionStep,
-): boolean {
-  if (command.type === 'transaction')
-    return command.steps.some(step => isLongPreview(context, step))
-  if (!isNetworkCommand(command) || command.type === 'network.create') return false
+/** The networks whose allocations the command reads before it records its first change. */
+function reshapedNodesOf(context: CommandContext, command: Command): Iterable<NetworkNode> {
+  if (!isNetworkCommand(command) || command.type === 'network.create') return []
   const node = context.space.node(command.id)
-  if (node === null || !sees(context, placeOfNetwork(node.network))) return false
+  if (node === null || !sees(context, placeOfNetwork(node.network))) return []
   const area = otherCidrsOf(context, command, node)
     .filter(({ family }) => family === node.network.family)
     .reduce(commonSupernet, node.network)
-  let claimCount = 0
-  for (const { liveClaims } of nodesWithin(context.space, node.network.vrfId, area)) {
-    claimCount += liveClaims
-    if (claimCount > QUICK_CLAIMS_MAX) return true
-  }
-  return false
+  return nodesWithin(context.space, node.network.vrfId, area)
 }
 
 function otherCidrsOf(

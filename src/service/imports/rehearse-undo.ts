@@ -3,6 +3,7 @@ import { grantList } from '../../import/index.js'
 import { type Import, importBytesOf, type KeptRow } from '../../ledger/index.js'
 import { NoRoomError } from '../../store/index.js'
 import type { Access } from '../access.js'
+import { startRehearsal } from '../previews/start-rehearsal.js'
 import { Refused, ServiceRefused } from '../refusals.js'
 import { roomToRehearse } from './disk-space.js'
 import { movedCloudReservations } from './moved-reservations.js'
@@ -22,7 +23,7 @@ export async function rehearseUndo(
   const room = { bytesMax: await roomToRehearse(service, 0), growthBytes: importBytesOf(stored) }
   const terms = { ...rehearsalTermsOf(access), undoOf: uid }
   try {
-    const rehearsal = await service.internal.store.rehearse(terms, room, signal)
+    const rehearsal = await startRehearsal(access, terms, room, signal)
     await rehearsal.close()
     const ids = rehearsal.endedGrantIds
     if (ids.length > 0)

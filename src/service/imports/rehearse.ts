@@ -9,6 +9,8 @@ import type { RehearsalTerms, Surprise } from '../../ledger/index.js'
 import { NoRoomError, type Rehearsal } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { MemberImports } from '../addresses/hosts/member-imports.js'
+import { startRehearsal } from '../previews/start-rehearsal.js'
+import { ServiceRefused } from '../refusals.js'
 import { visitInSlices } from '../time-slicer.js'
 import { roomToRehearse } from './disk-space.js'
 import { ImportState } from './import-state.js'
@@ -71,6 +73,8 @@ class Stage {
       this.#rehearsal = await this.#begin(need.parts)
     } catch (error) {
       this.#gone.signal.throwIfAborted()
+      // The queue is full only briefly, so a retry gets a better preview than one that was not rehearsed.
+      if (error instanceof ServiceRefused) throw error
       this.whyNot = error instanceof NoRoomError ? 'no-room' : 'failed'
       this.access.service.internal.log.warn({ err: error }, 'an import could not be rehearsed')
     }
@@ -93,7 +97,7 @@ class Stage {
       ...rehearsalTermsOf(access, parts.version),
       ...(source !== undefined && { source }),
     }
-    return service.internal.store.rehearse(terms, room, this.#gone.signal)
+    return startRehearsal(access, terms, room, this.#gone.signal)
   }
 }
 

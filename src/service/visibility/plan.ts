@@ -160,7 +160,6 @@ export function scopedPlan(visibility: Visibility): PlanReads {
     // `Access` gives dry runs and stored outcomes, with the caller's rights.
     storedOutcome: closed(visibility),
     preview: closed(visibility),
-    isLongPreview: closed(visibility),
     effectsOf: closed(visibility),
     subnetRefusal: closed(visibility),
   }

@@ -1,5 +1,7 @@
 // Answers one dry run with a ledger: the node's own, or one on a copy of the state.
 import {
+  type DeletionCommand,
+  type DeletionPreview,
   isPreviewable,
   type Ledger,
   type NetworkCommand,
@@ -13,32 +15,47 @@ export type PreviewQuestion = Pick<Request, 'command' | 'principal' | 'origin'> 
   /** Cluster time. */
   readonly nowMs: number
   /** The command, or its first step, if the caller wants to know what happens to networks. */
-  readonly effectsOf: NetworkCommand | null
+  readonly effectsOf?: NetworkCommand
+  /** The command, if the caller wants to know what it would delete. */
+  readonly contentsOf?: DeletionCommand
 }
 
 export type Preview = {
   readonly outcome: Outcome
-  /** null if the command would be refused, or the question has no `effectsOf`. */
-  readonly effects: NetworkEffects | null
+  /** Absent if the command would be refused, or the question has no `effectsOf`. */
+  readonly effects?: NetworkEffects
+  /** The same for `contentsOf`. */
+  readonly contents?: DeletionPreview
 }
 
 /** A rehearsal bypasses the sessions, which only keep a command from being applied twice. */
 const NO_SESSION = { session: { nodeId: 0, start: 0 }, sequence: 0, awaitedFrom: 0 }
 
-/** @throws as `Ledger.execute` */
+/** The ledger's method. `tryToRehearse` limits the work, which the main thread needs. */
+export type PreviewMethod = 'rehearse' | 'tryToRehearse'
+
+/** @returns null if `tryToRehearse` has given up @throws as `Ledger.execute` */
 export function previewWith(
   ledger: Ledger,
-  { command, principal, origin, nowMs, effectsOf }: PreviewQuestion,
+  method: PreviewMethod,
+  { command, principal, origin, nowMs, effectsOf, contentsOf }: PreviewQuestion,
   appliedIndex: number,
-): Preview {
+): Preview | null {
   assert(isPreviewable(command), 'the command can be rolled back')
   const version = ledger.version()
   const request = { ...NO_SESSION, version, origin, principal, idempotency: null, command }
-  const rehearsed = ledger.rehearse(request, { revision: appliedIndex + 1, timeMs: nowMs })
+  const rehearsed = ledger[method](request, { revision: appliedIndex + 1, timeMs: nowMs })
+  if (rehearsed === null) return null
   // Clients wait for the revisions that they are told, so the answer must not name one that may never exist.
   const outcome = { ...rehearsed, revision: appliedIndex, originalRevision: appliedIndex }
-  if (!outcome.ok || effectsOf === null) return { outcome, effects: null }
-  const effects = ledger.plan.preview(effectsOf, principal, nowMs)
-  assert(!('refusal' in effects), 'a command that is accepted has effects')
-  return { outcome, effects }
+  if (!outcome.ok) return { outcome }
+  if (effectsOf !== undefined) {
+    const effects = ledger.plan.preview(effectsOf, principal, nowMs)
+    assert(!('refusal' in effects), 'a command that is accepted has effects')
+    return { outcome, effects }
+  }
+  if (contentsOf === undefined) return { outcome }
+  const contents = ledger.plan.previewDeletion(contentsOf, principal, nowMs)
+  assert(!('refusal' in contents), 'a deletion that is accepted has contents')
+  return { outcome, contents }
 }

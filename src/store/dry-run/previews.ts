@@ -29,7 +29,7 @@ export class FilePreviews {
     return this.whileReading(async statePath => {
       const freeBytes = (await this.disk.freeBytes(dirname(statePath))) - this.disk.spareBytes
       if (freeBytes <= 0) throw new NoRoomError('There is no room for a copy of the state.')
-      // Half is left, because other previews may be making their copies too.
+      // Half is left, because the state and the rehearsals of imports grow meanwhile.
       return this.#inWorker({ statePath, bytesMax: freeBytes / 2, question }, signal)
     }, signal)
   }

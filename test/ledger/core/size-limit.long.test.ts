@@ -1,5 +1,6 @@
 // The limit on the bytes that one command adds to the audit log.
 import { deepStrictEqual } from 'node:assert'
+import { UNDO_SIZE_VERSION } from '../../../src/ledger/declarations/command-versions.js'
 import {
   CHANGE_BYTES_MAX,
   COMMAND_VERSION,
@@ -180,7 +181,7 @@ t.test("a pool's deletion is refused cleanly if its last change exceeds the limi
   t.ok(releasedCount > 0)
 })
 
-t.test('an earlier version accepts the change, and its undo is never refused', async t => {
+t.test('an undo has a limit only if it can reach more than its change did', async t => {
   const restoreAll = ids.map(id => ({ type: 'allocation.restore', id, ifRevision: null }) as const)
   const relabels = rename.relabels.map(one => ({ ...one, value: 'bonn' }))
   const pairs: readonly (readonly [Command, (undoes: number) => Command])[] = [
@@ -189,15 +190,33 @@ t.test('an earlier version accepts the change, and its undo is never refused', a
     [move(2, 'red'), undoes => ({ type: 'transaction', steps: [move(2, 'default')], undoes })],
     [rename, undoes => ({ ...rename, from: ['kiel'], to: 'bonn', relabels, undoes })],
   ]
-  for (const [command, undoOf] of pairs) {
-    const world = heavySite(SIZE_LIMIT_VERSION - 1)
-    world.result(command)
-    const undo = undoOf(world.revision)
-    world.apply(world.request(GENESIS, { version: SIZE_LIMIT_VERSION }))
-    t.equal(world.ledger.version(), SIZE_LIMIT_VERSION)
-    world.result(undo)
-    t.match(world.rows.allocation(TOO_MANY), { status: 'allocated', vrfId: 1, ...BONN })
-  }
+  for (const version of [UNDO_SIZE_VERSION - 1, UNDO_SIZE_VERSION])
+    for (const [command, undoOf] of pairs) {
+      const world = heavySite(SIZE_LIMIT_VERSION - 1)
+      world.result(command)
+      const undo = undoOf(world.revision)
+      world.apply(world.request(GENESIS, { version }))
+      t.equal(world.ledger.version(), version)
+      const canGrow = command.type === 'network.move' || command.type === 'site.rename'
+      if (canGrow && version === UNDO_SIZE_VERSION) {
+        const before = stateOf(world)
+        t.has(world.refusal(undo), { code: 'too-many-bytes', command: command.type })
+        deepStrictEqual(stateOf(world), before)
+        continue
+      }
+      world.result(undo)
+      t.match(world.rows.allocation(TOO_MANY), { status: 'allocated', vrfId: 1, ...BONN })
+    }
+})
+
+t.test('a trial gives up on heavy hosts, and the planning of an undo stops reading', async t => {
+  const world = heavySite()
+  const before = stateOf(world)
+  const stamp = { revision: world.revision + 1, timeMs: world.timeMs }
+  for (const command of [rename, releaseAll])
+    t.equal(world.ledger.tryToRehearse(world.request(command), stamp), null, command.type)
+  deepStrictEqual(stateOf(world), before)
+  t.match(world.ledger.plan.effectsOf(move(2, 'red')), { refusal: { code: 'too-many-bytes' } })
 })
 
 t.test('a batch of a background job ends early, and later batches do the rest', async t => {

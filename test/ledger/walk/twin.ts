@@ -1,6 +1,7 @@
 // A second ledger that takes the same steps as the episode's, but runs no previews. A preview runs a command's rule and
 // rolls it back, so whatever the rollback misses makes the two differ.
 import { deepStrictEqual } from 'node:assert'
+import { TRIAL_LIMITS } from '../../../src/ledger/core/trial.js'
 import {
   type Command,
   commandVersionOf,
@@ -19,6 +20,7 @@ import { commandTypes, drawCommand } from './generators.js'
 import { differenceOf, loadLedger, memoryLines } from './memory.js'
 
 const ABANDONED_RATE = 0.2
+const TRIAL_CHANGES_MAX = 7
 const TYPES_ROLLED_BACK = commandTypes.filter(
   type => isPreviewable({ type }) && !needsOwnLedger({ type }),
 )
@@ -67,8 +69,16 @@ export function rehearsalOf(
 ): Outcome | null {
   if (!isPreviewable(request.command)) return null
   const timeMs = stamp.timeMs + (ledger.cluster()?.time?.addedMs ?? 0)
+  const question = [
+    { ...request, idempotency: null },
+    { ...stamp, timeMs },
+  ] as const
+  // The limit is so low that many trials give up partway, each time at another change.
+  const limits = { ...TRIAL_LIMITS, changes: stamp.revision % TRIAL_CHANGES_MAX }
+  const tried = ledger.tryToRehearse(...question, limits)
+  if (tried !== null) return tried
   const used = needsOwnLedger(request.command) ? loadLedger(db, rows) : ledger
-  return used.rehearse({ ...request, idempotency: null }, { ...stamp, timeMs })
+  return used.rehearse(...question)
 }
 
 /**

@@ -1,7 +1,13 @@
 // Reshaping a full network: it reads whole only the allocations that move, and its dry run leaves the main thread.
 
-import { type Command, Ledger, type NetworkCommand } from '../../../src/ledger/index.js'
+import {
+  COMMAND_VERSION,
+  type Command,
+  Ledger,
+  type NetworkCommand,
+} from '../../../src/ledger/index.js'
 import type { PreviewQuestion } from '../../../src/store/dry-run/preview.js'
+import { deleteWithContents, undoDeletion } from '../../ledger/deletion-commands.js'
 import { openSqliteRows } from '../../ledger/open-sqlite-rows.js'
 import { allocate, network, World } from '../../ledger/world.js'
 import { zone } from '../../ledger/zone-commands.js'
@@ -89,32 +95,25 @@ t.test('a long dry run gives the same answer, without the ledger of the main thr
   t.setTimeout(280_000)
   const store = await openStore(t, temporaryDirectory(t))
   const entries = new EntryMaker()
-  store.apply([genesis, ...SETUP].map(command => entries.command(command, { version: 17 })))
-  const { plan } = store.reads
-  const preview = plan.preview.bind(plan)
-  let mainCount = 0
-  plan.preview = (...question) => {
-    mainCount++
-    return preview(...question)
-  }
-  const ask = (command: NetworkCommand, signal = new AbortController().signal) =>
-    store.preview(questionOf(command), signal)
-  for (const command of [SPLIT, MERGE, HAND_OVER])
-    t.ok(plan.isLongPreview(command, null), command.type)
+  const setUp = [genesis, ...SETUP].map(command => entries.command(command, { version: 17 }))
+  store.apply(setUp)
+  const stays = new AbortController().signal
+  const ask = (command: NetworkCommand, signal = stays) =>
+    store.previewOnCopy(questionOf(command), signal)
+  for (const command of [GROW, SHRINK, MOVE, SPLIT, MERGE, HAND_OVER])
+    t.equal(await store.tryPreview(questionOf(command), stays), null, command.type)
+  const short = questionOf({ ...GROW, id: 4, cidr: '10.9.0.0/23' })
+  t.match(await store.tryPreview(short, stays), { effects: { changed: [{ prefixLength: 23 }] } })
+
   const commands = [GROW, SHRINK, MOVE]
   const answers = await Promise.all(commands.map(command => ask(command)))
   t.match(answers[commands.indexOf(MOVE)]?.effects, {
     impact: { names: { vanish: { count: HOSTS + 1 } } },
   })
-  t.equal(mainCount, 0)
-
-  const short = await ask({ ...GROW, id: 4, cidr: '10.9.0.0/23' })
-  t.match(short.effects, { changed: [{ prefixLength: 23 }] })
-  t.equal(mainCount, 1, 'a short one needs no worker')
-
-  plan.isLongPreview = () => false
-  t.strictSame(answers, await Promise.all(commands.map(command => ask(command))))
-  plan.isLongPreview = () => true
+  const inMemory = await openStore(t, ':memory:')
+  inMemory.apply(setUp)
+  for (const [index, command] of commands.entries())
+    t.strictSame(answers[index], await inMemory.previewOnCopy(questionOf(command), stays))
 
   const gone = new AbortController()
   const abandoned = ask(GROW, gone.signal)
@@ -126,6 +125,35 @@ t.test('a long dry run gives the same answer, without the ledger of the main thr
   await interrupted
 })
 
+t.test(
+  'a large deletion and its undo are previewed on a copy, with their real outcomes',
+  async t => {
+    const store = await openStore(t, temporaryDirectory(t))
+    const entries = new EntryMaker()
+    const apply = (command: Command) =>
+      store.apply([entries.command(command, { version: COMMAND_VERSION })])
+    for (const command of [genesis, ...SETUP]) apply(command)
+    const stays = new AbortController().signal
+    const outcomes: unknown[] = []
+    store.onApplied(requests => outcomes.push(...requests.map(({ outcome }) => outcome)))
+    const { origin, principal, nowMs } = questionOf(GROW)
+    const previewAndApply = async (asked: Pick<PreviewQuestion, 'command' | 'contentsOf'>) => {
+      const question = { ...asked, origin, principal, nowMs }
+      t.equal(await store.tryPreview(question, stays), null)
+      const preview = await store.previewOnCopy(question, stays)
+      apply(asked.command)
+      const revision = store.appliedIndex()
+      t.ok(preview.outcome.ok)
+      t.strictSame({ ...preview.outcome, revision, originalRevision: revision }, outcomes.at(-1))
+      return preview
+    }
+    const deletion = deleteWithContents(1)
+    const { contents } = await previewAndApply({ command: deletion, contentsOf: deletion })
+    t.has(contents?.counts, { networks: 2, allocations: HOSTS + 1 })
+    await previewAndApply({ command: undoDeletion(store.appliedIndex()) })
+  },
+)
+
 t.test('a rule that throws in a preview leaves the state as it was', async t => {
   const store = await openStore(t, temporaryDirectory(t))
   const entries = new EntryMaker()
@@ -133,7 +161,7 @@ t.test('a rule that throws in a preview leaves the state as it was', async t => 
   const step = { ...network('10.1.0.0/24') } as NetworkCommand
   // The second step has no fields, so its rule throws after the first has written.
   const command = { type: 'transaction', steps: [step, { type: 'network.create' }] } as Command
-  await t.rejects(store.preview({ ...questionOf(step), command }, new AbortController().signal))
+  await t.rejects(store.tryPreview({ ...questionOf(step), command }, new AbortController().signal))
   t.equal(store.reads.network(2), null)
   store.apply([entries.command(network('10.1.0.0/25'))])
   t.match([store.reads.network(1), store.reads.network(2)], [{ id: 1 }, { prefixLength: 25 }])

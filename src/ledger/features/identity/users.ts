@@ -1,6 +1,6 @@
 // Creates, updates and deletes users. The last active admin can never be removed.
 
-import { because } from '../../../lib/index.js'
+import { because, isFailure } from '../../../lib/index.js'
 import { NO_PASSWORD, User } from '../../core/access/identity.js'
 import { endLoginTokens } from '../../core/access/login-tokens.js'
 import { checkEmail, checkRevision } from '../../core/checks.js'
@@ -110,12 +110,19 @@ export function updateUser(context: CommandContext, command: Command<'user.updat
   return replaceUser(context, action, old, user)
 }
 
+export function userToDelete(
+  context: CommandContext,
+  { id, ifRevision }: Command<'user.delete'>,
+): User | Refused {
+  const user = context.identities.user(id)
+  if (user === null) return refuse({ code: 'user-not-found', id })
+  return checkRevision(ifRevision, user.revision) ?? refuseLastAdmin(context, user) ?? user
+}
+
 export function deleteUser(context: CommandContext, command: Command<'user.delete'>): Decision {
   const { id } = command
-  const old = context.identities.user(id)
-  if (old === null) return refuse({ code: 'user-not-found', id })
-  const refused = checkRevision(command.ifRevision, old.revision) ?? refuseLastAdmin(context, old)
-  if (refused !== null) return refused
+  const old = userToDelete(context, command)
+  if (isFailure(old)) return old
   leaveTeams(context, old)
   context.identities.deleteUser(old)
   context.record('user.deleted', 'user', id, imageOf(User, old), null)

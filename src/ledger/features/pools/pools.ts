@@ -99,19 +99,26 @@ export function updatePool(context: CommandContext, command: Command<'pool.updat
   return answer({ type: 'pool', network: after, figures: poolFigures(node) })
 }
 
-/**
- * Releases the pool's blocks and deletes its network, unless that is also a subnet or region.
- * Networks inside the blocks remain, and become children of the deleted network's parent.
- */
-export function deletePool(context: CommandContext, command: Command<'pool.delete'>): Decision {
-  const { name, ifRevision } = command
+export function poolToDelete(
+  context: CommandContext,
+  { name, ifRevision }: Command<'pool.delete'>,
+): NetworkNode | Refused {
   const found = findPool(context, name)
   if (isFailure(found)) return found
   const { node } = found
   const refused = checkRevision(ifRevision, node.network.revision)
   if (refused !== null) return refused
   const allocations = node.liveClaims - node.liveBlocks
-  if (allocations > 0) return refuse({ code: 'pool-in-use', pool: name, allocations })
+  return allocations > 0 ? refuse({ code: 'pool-in-use', pool: name, allocations }) : node
+}
+
+/**
+ * Releases the pool's blocks and deletes its network, unless that is also a subnet or region.
+ * Networks inside the blocks remain, and become children of the deleted network's parent.
+ */
+export function deletePool(context: CommandContext, command: Command<'pool.delete'>): Decision {
+  const node = poolToDelete(context, command)
+  if (isFailure(node)) return node
   if (node.network.subnet !== null || node.network.region !== null)
     return removePoolKeepNetwork(context, node)
   const reservations = heldReservationCount(context, node)

@@ -1,6 +1,6 @@
 // Creates, changes and deletes teams.
 
-import { because } from '../../../lib/index.js'
+import { because, isFailure } from '../../../lib/index.js'
 import { Team } from '../../core/access/entities.js'
 import type { User } from '../../core/access/identity.js'
 import { checkLine, checkName, checkRevision, checkText } from '../../core/checks.js'
@@ -41,12 +41,19 @@ export function updateTeam(context: CommandContext, command: Command<'team.updat
   return answer({ type: 'team', team: isSame ? old : changeTeam(context, old, fields) })
 }
 
+export function teamToDelete(
+  context: CommandContext,
+  { id, ifRevision }: Command<'team.delete'>,
+): Team | Refused {
+  const team = context.identities.team(id)
+  if (team === null) return refuse({ code: 'team-not-found', id })
+  return checkRevision(ifRevision, team.revision) ?? team
+}
+
 export function deleteTeam(context: CommandContext, command: Command<'team.delete'>): Decision {
   const { id } = command
-  const old = context.identities.team(id)
-  if (old === null) return refuse({ code: 'team-not-found', id })
-  const refused = checkRevision(command.ifRevision, old.revision)
-  if (refused !== null) return refused
+  const old = teamToDelete(context, command)
+  if (isFailure(old)) return old
   context.identities.access.deleteTeam(id)
   context.record('team.deleted', 'team', id, imageOf(Team, old), null)
   return done()

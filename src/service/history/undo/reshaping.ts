@@ -1,7 +1,6 @@
 // Undoes a resize, move or split by the opposite command, which takes the networks' contents back with it.
 
 import {
-  CHANGES_PER_REVISION,
   type Image,
   networkRange,
   parseCidr,
@@ -10,7 +9,8 @@ import {
 } from '../../../ledger/index.js'
 import { because, isFailure, type Reason, type Why } from '../../../lib/index.js'
 import type { Reads } from '../../../store/index.js'
-import { ServiceRefused } from '../../refusals.js'
+import { occupantPages } from '../../addresses/addresses.js'
+import { Refused, ServiceRefused } from '../../refusals.js'
 import { aroundShrinking } from './dhcp.js'
 import { changedFields, SOURCE_FIELDS, undoNetworkEdit, wasMarkedByImport } from './edits.js'
 import { undoGrant } from './grants.js'
@@ -137,27 +137,27 @@ function undoResizeAndMove(
 /** Whatever came since, into the network or into the space that it left, is not the undo's to take along. */
 function checkAdoptsNothing(reads: Reads, command: Opposite, revision: number): void {
   const effects = reads.plan.effectsOf(command)
-  // The transaction reports a refusal, unless an earlier step removes its cause.
-  if (effects === null) return
+  if (isFailure(effects)) {
+    if (effects.refusal.code === 'too-many-bytes') throw new Refused(effects.refusal)
+    // The transaction reports any other refusal, unless an earlier step removes its cause.
+    return
+  }
   const { allocations, reservations, ranges } = effects.adopted
   const isNewer = ({ id }: { readonly id: number }) => reads.network(id)?.revision !== revision
   if (allocations + reservations + ranges > 0 || effects.changed.some(isNewer))
     throw changedSince(revision)
 }
 
-/** A move takes at most `CHANGES_PER_REVISION` rows along, so no more need to be read. */
+/** It stops at the first newer row. The older ones were moved, so they fitted into one change. */
 function hasNewContents(reads: Reads, { id, revision, after }: NetChange): boolean {
+  const isNewer = (row: { readonly revision: number }): boolean => row.revision > revision
   const range = rangeOf(after)
-  const occupants =
-    range === null ? [] : reads.occupants(id, range.first, range.last, CHANGES_PER_REVISION + 1)
-  const rows = occupants.flatMap<{ readonly revision: number }>(occupant =>
-    'allocation' in occupant
-      ? occupant.allocation
-      : 'reservation' in occupant
-        ? occupant.reservation
-        : [],
-  )
-  return [...rows, ...reads.plan.rangesOf(id)].some(row => row.revision > revision)
+  for (const page of range === null ? [] : occupantPages(reads, id, range))
+    for (const occupant of page) {
+      if ('allocation' in occupant && isNewer(occupant.allocation)) return true
+      if ('reservation' in occupant && isNewer(occupant.reservation)) return true
+    }
+  return reads.plan.rangesOf(id).some(isNewer)
 }
 
 function hasOnlyMoved({ entity, before, after }: NetChange): boolean {

@@ -1,7 +1,7 @@
 // Deletes a site, or a network with its contents, in one change that can be undone.
 import { Type } from '@sinclair/typebox'
 import type { DeletionCommand } from '../../../../ledger/index.js'
-import { contentsToDelete, dryRun } from '../../../../service/index.js'
+import { dryRunOfDeletion } from '../../../../service/index.js'
 import { noExtraFields } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
 import { submitOrReplay } from '../../../commands/submit.js'
@@ -85,9 +85,8 @@ export async function answerDeletion(
 }
 
 async function answerPreview(call: Call, plan: () => DeletionCommand): Promise<Answer> {
-  await dryRun(call.access, () => submitOrReplay(call, plan, null))
+  const contents = await dryRunOfDeletion(call.access, () => submitOrReplay(call, plan, null))
   const { reads } = call.view
-  const contents = contentsToDelete(call.access, plan())
   const adopted = { allocations: 0, reservations: 0, ranges: 0, networks: 0 }
   const effects = { created: [], changed: [], deleted: contents.networks, adopted, contents }
   return { status: 200, body: DryRun.toJson({ ...effects, isUndoable: true }, reads) }

@@ -94,9 +94,12 @@ export const renameSite = defineRoute({
   handle: async (call, { body, query }) => {
     const plan = () => planRequest(call, body.name.trim().normalize('NFC'))
     if (query.dry_run) {
-      await call.awaitLinearizableRead()
-      const planned = await plan()
-      await dryRun(call.access, () => submitRename(call, async () => planned, body))
+      let planned!: PlannedRename
+      const keepPlan = async (): Promise<PlannedRename> => {
+        planned = await plan()
+        return planned
+      }
+      await dryRun(call.access, () => submitRename(call, keepPlan, body))
       return { status: 200, body: render(summaryOfPlan(planned), null) }
     }
     const { revision, headers } = await submitRename(call, plan, body)

@@ -93,16 +93,24 @@ export function deleteZoneKey(
  * The owner also revokes the key in zones that they no longer manage, because a later grant would otherwise revive a
  * leaked secret. Other members are refused whatever zones the key has, which reveals no hidden zone.
  */
+export function keyToRevoke(
+  context: CommandContext,
+  command: Command<'zone-key.revoke'>,
+): ZoneKey | Refused {
+  const { rights } = context
+  const key = seenKey(context, command)
+  if (isFailure(key)) return key
+  const mayRevoke = rights === null || (rights.narrowing === null && isOwner(context, key))
+  return mayRevoke ? key : refuse({ code: 'zone-key-not-owned', name: key.name })
+}
+
 export function revokeZoneKey(
   context: CommandContext,
   command: Command<'zone-key.revoke'>,
 ): Decision {
-  const { rights, state } = context
-  const key = seenKey(context, command)
+  const key = keyToRevoke(context, command)
   if (isFailure(key)) return key
-  const mayRevoke = rights === null || (rights.narrowing === null && isOwner(context, key))
-  if (!mayRevoke) return refuse({ code: 'zone-key-not-owned', name: key.name })
-  for (const row of state.zones.keysNamed(key.name)) deleteRow(context, row)
+  for (const row of context.state.zones.keysNamed(key.name)) deleteRow(context, row)
   return done()
 }
 
@@ -140,7 +148,7 @@ function addRow(
   return answer({ type: 'zone-key', key })
 }
 
-function seenKey(
+export function seenKey(
   context: CommandContext,
   command: Command<'zone-key.delete' | 'zone-key.revoke'>,
 ): ZoneKey | Refused {

@@ -1,0 +1,90 @@
+// Every way to a preview waits for its turn, and only a preview that passes its first checks gets a copy of the state.
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { TurnQueue } from '../../../src/service/previews/turn-queue.js'
+import { t } from '../../support/tap.js'
+import { startScoped } from '../access/scoped.js'
+
+const STAYS = new AbortController().signal
+
+async function untilWaiting(queue: TurnQueue, count: number): Promise<void> {
+  while (queue.waitingCount !== count) await sleep(1)
+}
+
+t.test('every kind of dry run waits for its turn, and asks the leader only once', async t => {
+  const { admin, make, office, gateway } = await startScoped(t)
+  await admin('PATCH networks/net-4', { site: 'kiel' })
+  const { revision } = await make('sites/kiel/rename', { name: 'bonn' })
+  const requests = [
+    ['POST /dry-run/api/v1/transactions', { steps: [{ allocate: { network_id: 'net-4' } }] }],
+    [`POST /dry-run/api/v1/changes/${revision}/undo`, {}],
+    ['POST networks', { cidr: '10.9.0.0/24', dry_run: true }],
+    ['POST networks/net-4/split?dry_run', { prefix_length: 25 }],
+    ['POST sites/bonn/rename?dry_run', { name: 'rome' }],
+    ['DELETE sites/bonn?dry_run', undefined],
+  ] as const
+  const { rules } = office.harness.service.previews
+  for (const [request, body] of requests) {
+    const endTurn = await rules.take('another', STAYS)
+    gateway.readsAsked.length = 0
+    const reply = admin(request, body)
+    await untilWaiting(rules, 1)
+    endTurn()
+    t.match(await reply, { status: 200, json: { dry_run: true } }, request)
+    t.equal(gateway.readsAsked.filter(({ level }) => level !== 'none').length, 1, request)
+  }
+})
+
+t.test('refusals and small previews do not wait for a copy of the state', async t => {
+  const { admin, anna, make, office } = await startScoped(t)
+  await make('ip-pools', { name: 'edge', pool_type: 'ipv4', cidr: '10.3.0.0/16' })
+  const { copies } = office.harness.service.previews
+  const endTurn = await copies.take('another', STAYS)
+  const accepted = admin('DELETE /dry-run/api/v1/ip-pools/edge')
+  await untilWaiting(copies, 1)
+  for (const name of ['nothing', 'edge']) {
+    const real = await anna(`DELETE ip-pools/${name}`)
+    t.has(await anna(`DELETE /dry-run/api/v1/ip-pools/${name}`), { status: real.status })
+  }
+  t.has(await admin('DELETE /dry-run/api/v1/ip-pools/nothing'), { status: 404 })
+  t.has(await admin('POST networks?dry_run', { cidr: '10.9.0.0/24' }), { status: 200 })
+  endTurn()
+  t.has(await accepted, { status: 200 })
+})
+
+t.test('copies draw on the memory budget, and their queue is bounded', async t => {
+  const { admin, make, office, gateway } = await startScoped(t)
+  await make('ip-pools', { name: 'edge', pool_type: 'ipv4', cidr: '10.3.0.0/16' })
+  const { memory, previews } = office.harness.service
+  const { store } = gateway
+  const previewOnCopy = store.previewOnCopy.bind(store)
+  const reserved: number[] = []
+  store.previewOnCopy = (...question) => {
+    reserved.push(memory.usedBytes)
+    return previewOnCopy(...question)
+  }
+  const endTurn = await previews.copies.take('another', STAYS)
+  const replies = Array.from({ length: 17 }, () => admin('DELETE /dry-run/api/v1/ip-pools/edge'))
+  const refused = await Promise.race(replies)
+  t.match(refused, { status: 503, text: /Too many previews/ })
+  t.equal(refused.headers.get('retry-after'), '2')
+  endTurn()
+  await Promise.all(replies)
+  const bytes = previews.bytesOfCopy(store.reads)
+  t.strictSame(
+    reserved.map(used => Math.floor(used / bytes)),
+    Array(16).fill(1),
+  )
+  t.ok(memory.usedBytes < bytes, 'the reservations have been released')
+})
+
+t.test("an import's rehearsal waits for the same turn as other copies", async t => {
+  const { admin, office } = await startScoped(t)
+  const { memory, previews } = office.harness.service
+  const endTurn = await previews.copies.take('another', STAYS)
+  const pairs = [{ from: '10.2.0.0/24', to: '10.77.0.0/24' }]
+  const reply = admin('POST networks/copy', { pairs })
+  await untilWaiting(previews.copies, 1)
+  endTurn()
+  t.match(await reply, { status: 201, json: { rehearsed: true } })
+  t.ok(memory.usedBytes < 1 << 20, 'its reservation has been released')
+})
