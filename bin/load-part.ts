@@ -1,7 +1,9 @@
 // Loads one part of the bundle (see bin/prepare/bundle.mjs) using V8's code cache from an earlier run. Compilation
 // takes a third of startup time, and Node 20 has no built-in compile cache.
 import {
+  accessSync,
   closeSync,
+  constants,
   fsyncSync,
   openSync,
   readFileSync,
@@ -10,14 +12,15 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs'
+import { open, rename, rm } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { Script } from 'node:vm'
 import { MessageChannel } from 'node:worker_threads'
 
 /** Long enough for a node to have run all of its startup code. */
 const SAVE_AFTER_MS = 2000
-/** Process events after which it is too late to save. src/cli/local/tune-heap.ts emits the second. */
-const LAST_CHANCES = ['exit', 'ipam:v8-flags']
+/** src/cli/local/tune-heap.ts emits this process event before it changes V8's flags, which a cache must match. */
+const FLAGS_EVENT = 'ipam:v8-flags'
 const LARGE_BYTES = 1 << 20
 
 /** The exports of each part. The command line and the node use some of the same libraries. */
@@ -35,7 +38,7 @@ function runPart(file: URL): unknown {
   const cachedData = readCache(cache)
   const script = new Script(source, { filename: file.href, ...(cachedData && { cachedData }) })
   if (cachedData !== null && cachedData.length > LARGE_BYTES) free(cachedData)
-  if (script.cachedDataRejected !== false) saveLater(script, cache)
+  if (script.cachedDataRejected !== false && canSave(cache)) saveLater(script, cache)
   const module = { exports: {} }
   script.runInThisContext()(module, createRequire(file), loadPart, file.href)
   return module.exports
@@ -65,24 +68,60 @@ function readCache(cache: URL): Buffer | null {
   }
 }
 
-function saveLater(script: Script, cache: URL): void {
-  const save = () => {
-    clearTimeout(timer)
-    for (const event of LAST_CHANCES) process.off(event, save)
-    saveCache(script, cache)
+/** Creating a cache takes time, which an installation that is read-only would waste at every start. */
+function canSave(cache: URL): boolean {
+  try {
+    accessSync(new URL('.', cache), constants.W_OK)
+    return true
+  } catch {
+    return false
   }
-  const timer = setTimeout(save, SAVE_AFTER_MS).unref()
-  for (const event of LAST_CHANCES) process.on(event, save)
 }
 
 /** Saved only next to the program, so anyone who can tamper with the cache could already modify the program. */
-function saveCache(script: Script, cache: URL): void {
+function saveLater(script: Script, cache: URL): void {
   const unfinished = new URL(`${cache.href}.${process.pid}.cache`)
+  let data: Buffer | null = null
+  const saveAtExit = (): void => saveNow(data ?? script.createCachedData(), unfinished, cache)
+  const save = (): void => {
+    clearTimeout(timer)
+    process.off(FLAGS_EVENT, save)
+    data = script.createCachedData()
+    saveInBackground(data, unfinished, cache)
+      // If the disk is full, the next start compiles again.
+      .catch(() => {})
+      .finally(() => {
+        data = null
+        process.off('exit', saveAtExit)
+      })
+  }
+  const timer = setTimeout(save, SAVE_AFTER_MS).unref()
+  process.on(FLAGS_EVENT, save)
+  process.on('exit', saveAtExit)
+}
+
+/** A node may be serving by now, so its main thread must not wait for the disk. */
+async function saveInBackground(data: Buffer, unfinished: URL, cache: URL): Promise<void> {
+  const file = await open(unfinished, 'wx', 0o644)
   try {
+    await file.writeFile(data)
+    // Without fsync, a power failure could leave a corrupt file that crashes V8.
+    await file.sync()
+    await rename(unfinished, cache)
+  } finally {
+    await file.close()
+    await rm(unfinished, { force: true })
+  }
+}
+
+/** For a process that is exiting. It uses its own file, which an unfinished background save cannot rename. */
+function saveNow(data: Buffer, abandoned: URL, cache: URL): void {
+  const unfinished = new URL(`${abandoned.href}.exit.cache`)
+  try {
+    rmSync(abandoned, { force: true })
     const handle = openSync(unfinished, 'wx', 0o644)
     try {
-      writeFileSync(handle, script.createCachedData())
-      // Without fsync, a power failure could leave a corrupt file that crashes V8.
+      writeFileSync(handle, data)
       fsyncSync(handle)
       renameSync(unfinished, cache)
     } finally {
@@ -90,6 +129,6 @@ function saveCache(script: Script, cache: URL): void {
       rmSync(unfinished, { force: true })
     }
   } catch {
-    // No write permission, or the disk is full; the next start compiles again.
+    // As in the background, the next start compiles again.
   }
 }
