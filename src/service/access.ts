@@ -133,7 +133,7 @@ export class Access {
   async read(consistency = LINEARIZABLE, timeoutMs = this.timeoutMs): Promise<View> {
     // A dry run has made a linearizable read before its turn began.
     const { level, freshnessMs, minRevision } = this.rehearsal === null ? consistency : LOCAL_READ
-    if (this.caller !== null && level === 'none') await this.#awaitLeaderAfterStartup()
+    if (this.caller !== null && consistency.level === 'none') await this.#awaitLeaderAfterStartup()
     const context = { level, freshnessMs, minRevision, timeoutMs }
     this.revision = await this.service.internal.gateway.read(context)
     activities.switchTo(this.activity)

@@ -57,6 +57,15 @@ export class Trial {
     return this.#admit(context, command, this)
   }
 
+  /**
+   * Gives up early, which only saves work. Call it once the rule's checks have passed.
+   * @throws NeedsCopyError
+   */
+  expectToChangeHosts(networks: readonly { readonly allocations: readonly unknown[] }[]): void {
+    const count = networks.reduce((sum, { allocations }) => sum + allocations.length, 0)
+    if (count > this.#left.changes) throw new NeedsCopyError()
+  }
+
   /** @throws NeedsCopyError */
   addChange(before: Image | null, after: Image | null): void {
     this.spend('changes', 1)

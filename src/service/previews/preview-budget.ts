@@ -6,7 +6,7 @@ import type { ServiceClock } from '../ports.js'
 import { TurnQueue } from './turn-queue.js'
 
 /** A thread with the ledger's code, its young generation, and the page cache of the copy. */
-const WORKER_BYTES = 48 << 20
+const WORKER_BYTES = 64 << 20
 const BYTES_PER_NETWORK = 2000
 const BYTES_PER_ALLOCATION = 100
 /** The copy of a very large plan counts as this share of the budget, so that it leaves room for other requests. */

@@ -23,6 +23,7 @@ import { warnOfEndedLeases, withEndAsPromise } from './leases.js'
 export function deleteWithContents(context: CommandContext, command: DeletionCommand): Decision {
   const plan = planDeletion(context, command)
   if (isFailure(plan)) return plan
+  context.trial?.expectToChangeHosts(plan.networks)
   if (command.force) warnOfEndedLeases(context, plan.networks)
   writeGrantCuts(context, plan.grantCuts)
   writeKeptLabels(context, plan.labels)

@@ -54,6 +54,7 @@ export function undoDeletion(
     ...deleted.vlans.map(ofVlan),
   ])
   if (refused !== null) return refused
+  context.trial?.expectToChangeHosts(deleted.networks)
   const restored = new Map<number, Network>()
   context.atomically(() => {
     refused = restoreDeleted(context, deleted, restored)
