@@ -49,14 +49,16 @@ async function holdReset(): Promise<object> {
   const finished: string[] = []
   const origin = { actor: 'system', clientAddress: null, userAgent: null }
   const command = createNetwork('192.0.2.0/24')
-  const question = { command, effectsOf: null, origin, principal: null, nowMs: START_MS }
+  const question = { command, origin, principal: null, nowMs: START_MS }
   const waiting = [
     allocate()?.then(() => finished.push('entry')),
     store
       .preview(question, neverAborted)
-      .then(({ outcome }) => finished.push(outcome.ok ? 'preview' : 'refusal')),
+      .then(preview => finished.push(preview?.outcome.ok ? 'preview' : 'refusal')),
   ]
-  const abandoned = await store.preview(question, AbortSignal.timeout(20)).catch(({ name }) => name)
+  const abandoned = await store
+    .tryPreview(question, AbortSignal.timeout(20))
+    .catch(({ name }) => name)
   const during = { finished: [...finished], abandoned, network: store.reads.network(1)?.id }
   shouldHold = () => false
   await Promise.all([checkpoint, ...waiting])
