@@ -53,7 +53,7 @@ async function holdReset(): Promise<object> {
   const waiting = [
     allocate()?.then(() => finished.push('entry')),
     store
-      .preview(question, neverAborted)
+      .tryPreview(question, neverAborted)
       .then(preview => finished.push(preview?.outcome.ok ? 'preview' : 'refusal')),
   ]
   const abandoned = await store
