@@ -103,13 +103,21 @@ groups:
         annotations:
           summary: Node {{ $labels.peer }} is {{ $value }} entries behind and does not catch up
           runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
-      # This rule and the next leave out a node that does not answer, which IpamNodeDown reports.
+      # This rule and IpamReplicationDelayed leave out a node that does not answer, which IpamNodeDown reports.
       - alert: IpamNodeStuck
         expr: raft_peer_can_store{job="ipam"} == 0 and raft_peer_active{job="ipam"} == 1 unless peer_non_voter{job="ipam"} == 1
         for: 2m
         labels: { severity: page }
         annotations:
           summary: Node {{ $labels.peer }} answers but cannot store entries, so the quorum cannot rely on it
+          runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
+      # Without a leader no node can serve, which IpamNoLeader reports.
+      - alert: IpamNodeNotServing
+        expr: ipam_can_serve{job="ipam"} == 0 and on (job) sum by (job) (raft_leader{job="ipam"}) == 1
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} runs, but cannot serve requests; its /readyz says why"
           runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
       - alert: IpamReplicationDelayed
         expr: raft_peer_log_wait_seconds{job="ipam"} > 10 and raft_peer_active{job="ipam"} == 1

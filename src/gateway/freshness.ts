@@ -1,9 +1,9 @@
-// Enforces the `freshness` of a read at level `none`: the longest time since this node was last known to have applied
-// everything committed.
+// Enforces the `freshness` of a read at level `none`: the longest time since a quorum last proved that this node had
+// applied everything committed.
 import { type Clock, type Raft, RaftError } from '../raft/index.js'
 import { GatewayError } from './types.js'
 
-/** How long a node may take to find out that it is up to date. It allows for a long link and a lost packet. */
+/** How long a node may take to find out that it is up to date. It allows for two long round trips and a lost packet. */
 const CONFIRMATION_MS = 3_000
 
 /**
@@ -19,9 +19,9 @@ export async function requireFreshness(
   const { stateAgeMs, applyWaitMs, leaderHeardMs, leaderId } = raft.status()
   if (stateAgeMs !== null && stateAgeMs <= freshnessMs) return
   const catchUp = async (untilMs: number): Promise<void> =>
-    raft.waitApplied(await raft.readIndex(false, untilMs), untilMs)
-  if (leaderHeardMs === null) return catchUp(deadlineMs)
-  if (leaderHeardMs > freshnessMs)
+    raft.waitApplied(await raft.readIndex(true, untilMs), untilMs)
+  if (leaderHeardMs === null && stateAgeMs === null) return catchUp(deadlineMs)
+  if (leaderHeardMs !== null && leaderHeardMs > freshnessMs)
     throw tooStale(`this node last heard from a leader ${Math.round(leaderHeardMs)} ms ago`)
   const isBehind =
     stateAgeMs === null

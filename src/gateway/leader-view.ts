@@ -145,8 +145,10 @@ export class LeaderViewExchange {
       voters,
       votersOutgoing,
       learners,
-      progress: progress.map(({ nodeId: id, state, match, active, waitMs, isDiskStuck }) => {
-        return { nodeId: id, state, match, active: active || id === nodeId, waitMs, isDiskStuck }
+      progress: progress.map(peer => {
+        const { state, match, waitMs, isDiskStuck, cannotServe } = peer
+        const active = peer.active || peer.nodeId === nodeId
+        return { nodeId: peer.nodeId, state, match, active, waitMs, isDiskStuck, cannotServe }
       }),
       clocksAheadMs,
     }
@@ -174,9 +176,11 @@ function encodeView({
   learners,
 }: LeaderView): unknown[] {
   // New facts about a peer go at the end, where earlier releases ignore them.
-  const peers = progress.map(({ nodeId, state, match, active, waitMs, isDiskStuck }) => {
-    return [nodeId, STATES.indexOf(state), match, active, waitMs, isDiskStuck]
-  })
+  const peers = progress.map(
+    ({ nodeId, state, match, active, waitMs, isDiskStuck, cannotServe }) => {
+      return [nodeId, STATES.indexOf(state), match, active, waitMs, isDiskStuck, cannotServe]
+    },
+  )
   return [leaderId, term, lastIndex, voters, votersOutgoing, learners, peers, clocksAheadMs]
 }
 
@@ -191,7 +195,7 @@ function decodeView(body: unknown): LeaderView | null {
   const progress: LeaderView['progress'][number][] = []
   for (const peer of peers as unknown[]) {
     if (!Array.isArray(peer)) return null
-    const [nodeId, code, match, active, waitMs, isDiskStuck] = peer as unknown[]
+    const [nodeId, code, match, active, waitMs, isDiskStuck, cannotServe] = peer as unknown[]
     const state = isCount(code) ? STATES[code] : undefined
     if (!isCount(nodeId) || !isCount(match) || state === undefined) return null
     progress.push({
@@ -201,6 +205,7 @@ function decodeView(body: unknown): LeaderView | null {
       active: active === true,
       ...(isCount(waitMs) && { waitMs }),
       ...(typeof isDiskStuck === 'boolean' && { isDiskStuck }),
+      ...(typeof cannotServe === 'boolean' && { cannotServe }),
     })
   }
   const clocksAheadMs = typeof ahead === 'number' ? ahead : null

@@ -136,7 +136,7 @@ export type MachineFacts = {
   readonly fsyncMs?: number
   /** Its `raft.priority`. */
   readonly priority?: number
-  /** Whether it passes every readiness check except the one for a slow disk. False while it stops. */
+  /** Whether it can answer requests in time, whatever the state of the other nodes. False while it stops. */
   readonly canServe?: boolean
   /** Its connections with each of its peers. */
   readonly links?: readonly PeerLinkHealth[]

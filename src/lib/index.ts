@@ -19,6 +19,7 @@ export {
   keepsUp,
   LOG_WAIT_MS_MAX,
   type LogProgress,
+  preferServing,
 } from './cluster/progress.js'
 export { PREVIOUS_RELEASE, type Release } from './cluster/releases.js'
 export type { MemberSecrets, SecretReport } from './cluster/secret-report.js'

@@ -24,7 +24,7 @@ import { createDhcpDesk } from './dhcp/dhcp-desk.js'
 import { type DivergenceMonitor, startDivergenceMonitor } from './health/divergence-monitor.js'
 import { createHistoryConflictHandler } from './health/history-conflict.js'
 import { type SelfCheck, startSelfCheck } from './health/self-check.js'
-import { addNodeGauges, raftMetrics } from './metrics/node-metrics.js'
+import { addNodeGauges, addServingGauge, raftMetrics } from './metrics/node-metrics.js'
 import {
   addLinkHealthMetrics,
   addOtherClusterGauge,
@@ -271,9 +271,10 @@ export function versionViewOf(
 
 function addGauges(
   { state: { store }, joining: { transport, guard }, certificates }: NodeResources,
-  { driver, gateway, registry }: RunningMember,
+  { driver, gateway, registry, serving }: RunningMember,
 ): void {
   addNodeGauges(registry, { raft: driver, store, pendingCount: () => gateway.pendingCount() })
+  addServingGauge(registry, () => serving.canServe())
   const traffic = () => (transport instanceof WsTransport ? transport.traffic : [])
   addPeerMetrics(registry, { raft: driver, traffic, clock: systemClock })
   addLinkHealthMetrics(registry, () => gateway.peerLinks?.() ?? [])

@@ -22,7 +22,7 @@ import { DiskWatch } from './disk-watch.js'
 import type { RaftDriverOptions, RaftStatus } from './driver.js'
 import { EarlyElections } from './early-elections.js'
 import { EntryClock } from './entry-clock.js'
-import { HungDisks } from './hung-disks.js'
+import { HealthNotices } from './health-notices.js'
 import { LeaderContact } from './leader-contact.js'
 import { LedgerClock } from './ledger-clock.js'
 import { LogWriter } from './log-writer.js'
@@ -53,7 +53,7 @@ export class CoreLoop {
   readonly ledgerClock: LedgerClock
   readonly #earlyElections: EarlyElections
   readonly contact = new LeaderContact()
-  readonly hungDisks: HungDisks
+  readonly notices: HealthNotices
   readonly stateAge: StateAge
   readonly #statusBuilder: StatusBuilder
   /** null when snapshots are not sent. */
@@ -114,10 +114,11 @@ export class CoreLoop {
       { core, clock, random, guard, onCampaign },
     )
     this.#snapshots = this.#createSnapshotCoordinator()
-    this.hungDisks = new HungDisks(transport)
-    this.stateAge = new StateAge(stateMachine.applied.index)
-    const { hungDisks, contact, stateAge, ledgerClock } = this
-    const sources = { clock, hungDisks, contact, stateAge, entryClock, ledgerClock }
+    this.notices = new HealthNotices(transport)
+    core.setCannotServe(peerId => this.notices.faultsOf(peerId).cannotServe)
+    this.stateAge = new StateAge(stateMachine.applied.index, clock)
+    const { notices, contact, stateAge, ledgerClock } = this
+    const sources = { clock, notices, contact, stateAge, entryClock, ledgerClock }
     this.#statusBuilder = new StatusBuilder(options, { ...sources, diskWatch: this.#diskWatch })
   }
 
@@ -289,7 +290,7 @@ export class CoreLoop {
     const { role, leaderId, term, commit, quorumSilentTicks } = this.#core.status()
     this.ledgerClock.tick({ term, commit, quorumSilentTicks, leaderHeardMs: this.contact.heardMs })
     const nowMs = this.#dependencies.clock.monotonicMs()
-    this.hungDisks.onTime(nowMs, this.#diskWatch.stuck, role === 'leader' ? 0 : leaderId)
+    this.notices.onTime(nowMs, this.#diskWatch.stuck, role === 'leader' ? 0 : leaderId)
     this.#events.onTime(nowMs)
   }
 

@@ -54,13 +54,17 @@ export type MemberProgress = Omit<PeerProgress, 'waitTicks' | 'writeTicks'> & {
   readonly writeMs: number
   /** It has reported that a write has taken too long even for a slow disk. */
   readonly isDiskStuck: boolean
+  /** It has reported that it cannot serve clients, for example because it applies entries late. */
+  readonly cannotServe: boolean
 }
 
 export type RaftStatus = Omit<RaftNodeStatus, 'progress'> & {
   /** Leader only, sorted by id, self included; else empty. */
   readonly progress: readonly MemberProgress[]
-  /** The time since this node was last known to have applied everything committed; null if it never was. */
+  /** The time since a quorum last proved that this node had applied everything committed; null if none has. */
   readonly stateAgeMs: number | null
+  /** The age of the newest commit index that a quorum has confirmed to this node, applied or not; null if none has. */
+  readonly confirmationAgeMs: number | null
   /** How long the oldest entry that is known to be committed has waited to be applied here; 0 if none is waiting. */
   readonly applyWaitMs: number
   /** Monotonic ms since this node last heard from a leader; null if never. On the leader, 0 while a quorum responds. */
@@ -128,6 +132,11 @@ export interface Raft {
    * Meanwhile a node that does not lead reports that it has no leader. `readIndex` keeps asking.
    */
   setLeaderSilentSince(sinceMs: number | null): void
+  /**
+   * Supplies the check of whether this node can serve clients, which is then called a few times per second and must not
+   * throw. The leader is told of a failure, so that it prefers other nodes as its successor.
+   */
+  setServingCheck(canServe: () => boolean): void
   transferLeadership(target: NodeId): void
   /**
    * On the leader, appends an empty entry unless the last one is younger than `maxAgeMs`. An idle cluster has no other

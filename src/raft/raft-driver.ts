@@ -106,7 +106,7 @@ export class RaftDriver implements Raft {
       },
       {
         requestReadIndex: (context, quorum) => core.readIndex(context, quorum),
-        onAnswer: (askedMs, index) => this.#loop.stateAge.onAnswer(askedMs, index),
+        onConfirmed: (question, index) => this.#loop.stateAge.onAnswer(question, index),
         clock,
         random,
       },
@@ -124,7 +124,7 @@ export class RaftDriver implements Raft {
       }),
       onApplication: this.#withFatalErrors((from, frame) => {
         if (!this.#loop.running || this.#history?.onFrame(from, frame)) return
-        if (!this.#loop.hungDisks.onFrame(from, frame, clock.monotonicMs()))
+        if (!this.#loop.notices.onFrame(from, frame, clock.monotonicMs()))
           dependencies.onApplication?.(from, frame)
       }),
       onReceiving: from => {
@@ -227,6 +227,10 @@ export class RaftDriver implements Raft {
     this.#leaderSilentSinceMs = sinceMs
     this.#onRole(this.#coreRole)
     this.#loop.schedule()
+  }
+
+  setServingCheck(canServe: () => boolean): void {
+    this.#loop.notices.servingCheck = canServe
   }
 
   async waitApplied(index: Index, deadlineMs: number): Promise<void> {

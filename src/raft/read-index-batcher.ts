@@ -5,6 +5,7 @@ import type { Index, NodeId, ReadState } from './core/index.js'
 import { Deadlines } from './deadlines.js'
 import { RaftError } from './driver.js'
 import type { Clock, Random } from './ports.js'
+import type { Question } from './state-age.js'
 
 export type ReadIndexBatcherOptions = {
   /** An unanswered request is retried under a new id after this long. A late reply to it still counts. */
@@ -18,18 +19,18 @@ export type ReadIndexBatcherOptions = {
 export type ReadIndexBatcherDependencies = {
   /** Sends a ReadIndex request with the id `context`. With `quorum`, the leader first confirms that it still leads. */
   readonly requestReadIndex: (context: number, quorum: boolean) => void
-  /** Called with each read index, and the time at which the newest caller that it releases had asked. */
-  readonly onAnswer?: (askedMs: number, index: Index) => void
+  /** Called with each read index that a quorum has confirmed, and the newest question that it answers. */
+  readonly onConfirmed?: (question: Question, index: Index) => void
   readonly clock: Clock
   readonly random: Random
 }
 
-type Caller = Deferred<Index> & {
-  readonly askedMs: number
-  readonly deadlineMs: number
-  /** The id of the first request that is sent after this caller arrived. */
-  readonly firstContext: number
-}
+type Caller = Deferred<Index> &
+  Question & {
+    readonly deadlineMs: number
+    /** The id of the first request that is sent after this caller arrived. */
+    readonly firstContext: number
+  }
 
 /** The callers and requests of one kind of read: with or without a quorum check. */
 type ReadQueue = {
@@ -80,8 +81,9 @@ export class ReadIndexBatcher {
     const { promise, resolve, reject } = deferred<Index>()
     const queue = this.#queueOf(quorum)
     const askedMs = this.#dependencies.clock.monotonicMs()
+    const askedWallMs = this.#dependencies.clock.wallMs()
     const firstContext = queue.nextContext
-    queue.callers.push({ promise, resolve, reject, askedMs, deadlineMs, firstContext })
+    queue.callers.push({ promise, resolve, reject, askedMs, askedWallMs, deadlineMs, firstContext })
     this.#deadlines.add(deadlineMs)
     return promise
   }
@@ -119,7 +121,7 @@ export class ReadIndexBatcher {
     }
     const coveredCount = queue.callers.findLastIndex(caller => caller.firstContext <= context) + 1
     const newest = queue.callers[coveredCount - 1]
-    if (newest !== undefined) this.#dependencies.onAnswer?.(newest.askedMs, index)
+    if (queue.quorum && newest !== undefined) this.#dependencies.onConfirmed?.(newest, index)
     for (const caller of queue.callers.splice(0, coveredCount)) caller.resolve(index)
   }
 

@@ -4,7 +4,7 @@ import type { SeenConflicts } from './disk-rollback/history-watch.js'
 import type { DiskWatch } from './disk-watch.js'
 import type { MemberProgress, RaftDriverOptions, RaftStatus } from './driver.js'
 import type { EntryClock } from './entry-clock.js'
-import type { HungDisks } from './hung-disks.js'
+import type { HealthNotices } from './health-notices.js'
 import type { LeaderContact } from './leader-contact.js'
 import type { LedgerClock } from './ledger-clock.js'
 import type { Clock } from './ports.js'
@@ -13,7 +13,7 @@ import type { StateAge } from './state-age.js'
 export type StatusSources = {
   readonly clock: Clock
   readonly diskWatch: DiskWatch
-  readonly hungDisks: HungDisks
+  readonly notices: HealthNotices
   readonly contact: LeaderContact
   readonly stateAge: StateAge
   readonly entryClock: EntryClock
@@ -70,6 +70,7 @@ export class StatusBuilder {
         : contact.ageMs(nowMs),
       leaderCommit: isLeader ? core.commit : contact.commit,
       stateAgeMs: stateAge.ageMs(nowMs),
+      confirmationAgeMs: stateAge.confirmationAgeMs(nowMs),
       applyWaitMs: stateAge.applyWaitMs(nowMs),
       clockSkewMs: isLeader ? entryClock.skewMs(core.membership) : undefined,
       clocksAheadMs: isLeader ? (ledgerClock.reading()?.differenceMs ?? null) : undefined,
@@ -79,7 +80,11 @@ export class StatusBuilder {
 
   #progressOf(peer: PeerProgress): MemberProgress {
     const { nodeId: self, tickMs } = this.#options
-    const { diskWatch, hungDisks } = this.#sources
+    const { diskWatch, notices } = this.#sources
+    const faults =
+      peer.nodeId === self
+        ? { isDiskStuck: diskWatch.stuck, cannotServe: notices.cannotServe }
+        : notices.faultsOf(peer.nodeId)
     return {
       nodeId: peer.nodeId,
       state: peer.state,
@@ -91,7 +96,8 @@ export class StatusBuilder {
       inflightBytes: peer.inflightBytes,
       waitMs: Math.round(peer.waitTicks * tickMs),
       writeMs: Math.round(peer.writeTicks * tickMs),
-      isDiskStuck: peer.nodeId === self ? diskWatch.stuck : hungDisks.has(peer.nodeId),
+      isDiskStuck: faults.isDiskStuck,
+      cannotServe: faults.cannotServe,
     }
   }
 }

@@ -48,6 +48,8 @@ export type RaftStatusView = {
   }[]
   /** Time since this node last heard from a leader; null if it has not yet. */
   readonly leaderHeardMs: number | null
+  /** The time since a quorum last proved that this node had applied everything committed; null if none has. */
+  readonly stateAgeMs: number | null
   /** The highest commit index heard from the leader. */
   readonly leaderCommit: number
   /** Peers whose log conflicts with ours. `forgot`: its disk lost writes. `another-history`: its log has diverged. */

@@ -10,7 +10,7 @@ import type { View } from './view.js'
 export type Reading = {
   /** null if this node's state must not be used: it has diverged, was removed, waits to be added or is stopping. */
   readonly view: View | null
-  /** null if the view has every write that was answered before the request came; else how long the node is cut off. */
+  /** null if the view has every write that was answered before the request came; else how old the view may be. */
   readonly cutOffMs: number | null
 }
 
@@ -46,10 +46,7 @@ export class ReadQueue<Request> {
   #waitingCount = 0
   #isReading = false
   #isClosed = false
-  #cutOffSinceMs: number | null = null
-  /** When this node last stopped leading, or else started. A leader hears from no leader. */
-  #ledUntilMs: number
-  readonly #unsubscribe: () => void
+  #isCutOff = false
 
   /** @param handle must not throw, nor keep the view across an await */
   constructor(
@@ -63,17 +60,11 @@ export class ReadQueue<Request> {
     this.#pauseMs = options.pauseMs ?? 0
     this.#onlyReads = options.onlyReads ?? false
     this.#handle = handle
-    this.#ledUntilMs = service.startedMs
-    let leads = service.raft.status().role === 'leader'
-    this.#unsubscribe = service.raft.onStatus(({ leaderId }) => {
-      if (leads) this.#ledUntilMs = this.#nowMs()
-      leads = leaderId === service.cluster.nodeId
-    })
   }
 
   /** From a failed read until one succeeds. Meanwhile requests wait for none. */
   get isCutOff(): boolean {
-    return this.#cutOffSinceMs !== null
+    return this.#isCutOff
   }
 
   /** @returns false if too many wait */
@@ -89,7 +80,6 @@ export class ReadQueue<Request> {
   /** Those that wait are not handled. */
   close(): void {
     this.#isClosed = true
-    this.#unsubscribe()
   }
 
   /** One read at a time, so that a flood costs the leader no more than one message per round trip. */
@@ -102,7 +92,7 @@ export class ReadQueue<Request> {
       const { service } = this.#access
       const access = service.as(NOBODY, peerTimeoutMs(service, this.#timeoutMs))
       const isFresh = (await this.#read(LINEARIZABLE, access)) !== null
-      this.#cutOffSinceMs = isFresh ? null : (this.#cutOffSinceMs ?? this.#lastContactMs())
+      this.#isCutOff = !isFresh
       this.#release(isFresh ? requests : requests.concat(this.#unread.splice(0)), isFresh)
       const pauseMs = isFresh ? this.#pauseMs : RETRY_MS
       if (pauseMs > 0) await sleep(pauseMs, undefined, { ref: false })
@@ -138,7 +128,7 @@ export class ReadQueue<Request> {
 
   #handleSlice(view: View | null): void {
     const startMs = this.#nowMs()
-    const cutOffMs = startMs - (this.#cutOffSinceMs ?? startMs)
+    const cutOffMs = this.#due.every(batch => batch.isFresh) ? null : this.#stateAgeMs()
     for (let batch = this.#due[0]; batch !== undefined; batch = this.#due[0]) {
       const reading = { view, cutOffMs: batch.isFresh ? null : cutOffMs }
       const request = batch.requests.shift() as Request
@@ -158,10 +148,10 @@ export class ReadQueue<Request> {
     }
   }
 
-  /** The node may have been cut off long before anybody asked it. */
-  #lastContactMs(): number {
-    const { leaderHeardMs } = this.#access.service.raft.status()
-    return Math.max(this.#ledUntilMs, this.#nowMs() - (leaderHeardMs ?? Infinity))
+  /** A node that has not been up to date since it started cannot know the age, and counts from its start. */
+  #stateAgeMs(): number {
+    const { raft, startedMs } = this.#access.service
+    return raft.status().stateAgeMs ?? this.#nowMs() - startedMs
   }
 
   #nowMs(): number {

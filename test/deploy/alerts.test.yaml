@@ -425,6 +425,22 @@ tests:
               summary: An entry has waited 30s for node 4; check its disk and its link to the leader
               runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
 
+  # Node b cannot serve from the start. After ten minutes the cluster has no leader, so no node can.
+  - interval: 1m
+    input_series:
+      - { series: 'raft_leader{job="ipam", instance="a"}', values: "1x9 0x10" }
+      - { series: 'ipam_can_serve{job="ipam", instance="a"}', values: "1x9 0x10" }
+      - { series: 'ipam_can_serve{job="ipam", instance="b"}', values: "0x20" }
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: IpamNodeNotServing
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: ipam, instance: b }
+            exp_annotations:
+              summary: b runs, but cannot serve requests; its /readyz says why
+              runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
+      - { eval_time: 18m, alertname: IpamNodeNotServing }
+
   # The push to dc1 stops after ten minutes. The push to dc2 works, but a conflict remains.
   - interval: 1m
     input_series:

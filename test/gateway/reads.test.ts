@@ -151,6 +151,44 @@ t.test('freshness limits the age of the state, although heartbeats arrive', asyn
   t.same(await hostnames(follower, { level: 'none', freshnessMs: 500 }), ['new'])
 })
 
+for (const fault of ['pause', 'suspend'] as const)
+  t.test(`after a ${fault}, a replaced leader does not call its data fresh`, async t => {
+    const { cluster, networkId, leader, follower, hostnames } = await startCluster()
+    const fresh = { level: 'none', freshnessMs: 2_000 } as const
+    watchLeaderCommit(leader.driver, leader.process)
+    await cluster.runUntilSettled(leader.read(fresh))
+    leader.process[fault]()
+    cluster.network.isolate(leader.nodeId)
+    await cluster.clock.run(2_000)
+    await cluster.runUntilSettled(follower.submit(allocate(networkId, 'new')))
+    await cluster.clock.run(8_000)
+    leader.process.resume()
+    t.same(await hostnames(leader, { level: 'weak' }), [], 'it believes that it leads')
+    await t.rejects(hostnames(leader, fresh), { code: 'too-stale' })
+    t.same(await hostnames(leader, { level: 'none' }), [])
+  })
+
+t.test('a follower does not take the word of a leader that has no quorum', async t => {
+  const { cluster, leader, follower } = await startCluster({ nodeIds: [1, 2, 3, 4, 5] })
+  for (const { nodeId } of cluster.followersOf(leader).slice(1)) cluster.network.isolate(nodeId)
+  await cluster.clock.run(200)
+  await cluster.runUntilSettled(follower.read({ level: 'weak' }))
+  const read = follower.read({ level: 'none', freshnessMs: 100 })
+  await t.rejects(cluster.runUntilSettled(read), { code: 'too-stale' })
+})
+
+t.test('at a round trip of 300 ms, a limit of 2 s needs no wait', async t => {
+  const { cluster, follower, hostnames } = await startCluster()
+  const link = { roundTripMs: 300, bytesPerMs: 10_000, lossRate: 0 }
+  for (const { nodeId } of cluster.nodes) cluster.network.slowDown(nodeId, (nodeId % 3) + 1, link)
+  for (const node of cluster.nodes) watchLeaderCommit(node.driver, node.process)
+  for (let step = 0; step < 10; step++) {
+    await cluster.clock.run(step === 0 ? 2_000 : 130)
+    for (const node of cluster.nodes) await node.read({ level: 'none', freshnessMs: 2_000 })
+  }
+  t.same(await hostnames(follower, { level: 'none', freshnessMs: 200 }), [], 'a shorter one waits')
+})
+
 t.test('min_revision waits until that revision is applied here', async t => {
   const { cluster, networkId, leader, follower } = await startCluster({
     core: { electionTicks: 1000 },

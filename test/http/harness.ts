@@ -330,5 +330,6 @@ export const leaderlessFollower: RaftStatusView = {
   membership: { voters: [1, 2, 3], votersOutgoing: [], learners: [], learnersNext: [] },
   progress: [],
   leaderHeardMs: 0,
+  stateAgeMs: 0,
   leaderCommit: 0,
 }

@@ -8,7 +8,7 @@ import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 
 function start(t: Test, onHandle = () => {}, waitingMax = 3) {
-  const node = { nowMs: 100_000, isDiverged: false, onStatus: (_: { leaderId: number }) => {} }
+  const node = { nowMs: 100_000, isDiverged: false, stateAgeMs: null as number | null }
   const reads: Deferred<object>[] = []
   const read = async ({ level }: { level: string }) => {
     if (node.isDiverged) throw new GatewayError('diverged', 'known', '')
@@ -17,15 +17,8 @@ function start(t: Test, onHandle = () => {}, waitingMax = 3) {
   const service = {
     as: (): object => ({ read, service }),
     startedMs: 0,
-    cluster: { nodeId: 1 },
     internal: { gateway: {}, clock: { monotonicMs: () => node.nowMs } },
-    raft: {
-      status: () => ({ role: 'leader', leaderHeardMs: null }),
-      onStatus(listener: typeof node.onStatus) {
-        node.onStatus = listener
-        return () => {}
-      },
-    },
+    raft: { status: () => ({ stateAgeMs: node.stateAgeMs }) },
   }
   const handled = new Map<string, Reading>()
   const options = { timeoutMs: 1000, waitingMax }
@@ -60,11 +53,10 @@ t.test('requests share a read, but not one that was sent before they came', asyn
 
 t.test('after a failed read nothing waits, until a read succeeds', async t => {
   const { node, queue, sent, readingOf } = start(t)
-  node.onStatus({ leaderId: 0 })
-  node.nowMs += 7000
   queue.add('a')
   ;(await sent(0)).reject(new GatewayError('no-leader', 'known', ''))
-  t.equal((await readingOf('a')).cutOffMs, 7000, 'counted from when the node last led')
+  t.equal((await readingOf('a')).cutOffMs, 100_000, 'without a known age, counted from the start')
+  node.stateAgeMs = 7000
   const probe = await sent(1)
   queue.add('b')
   t.strictSame(await readingOf('b'), { view: {}, cutOffMs: 7000 })

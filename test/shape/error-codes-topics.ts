@@ -252,7 +252,7 @@ export const topics: readonly Topic[] = [
       'member-unreachable':
         'The node cannot be promoted now, because it does not answer the leader or its disk hangs.',
       'not-electable':
-        'Leadership cannot be transferred, because the target node is non-voting, does not respond or does not keep up with the log, or because no other voting node qualifies.',
+        'Leadership cannot be transferred, because the target node is non-voting, does not respond, does not keep up with the log, or cannot serve requests while another node can, or because no other voting node qualifies.',
       'quorum-at-risk':
         'After the removal, too few nodes could store a write to form a quorum. `force=true` removes the node anyway, unless no voter would remain.',
     },

@@ -262,6 +262,7 @@ export type Attention = {
     | 'link-down'
     | 'slow-link'
     | 'too-old'
+    | 'not-serving'
     | 'slow-disk'
     | 'lagging'
     | 'comparison-failing'
@@ -281,6 +282,7 @@ export type Attention = {
     | 'non-voter-unreachable'
     | 'non-voter-stuck'
     | 'non-voter-link-down'
+    | 'non-voter-not-serving'
     | 'non-voter-lagging'
     | 'non-voter-delays-upgrade'
     | 'non-voter-delays-secret'
@@ -2389,6 +2391,7 @@ export type Member = {
   readonly voting: boolean
   readonly log_wait_ms: number | null
   readonly can_store: boolean | null
+  readonly can_serve: boolean | null
 }
 
 export type MemberChange = {

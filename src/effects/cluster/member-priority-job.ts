@@ -39,6 +39,8 @@ const ANSWER_TIMEOUT_MS = 3_000
 /** Shorter, because a voter that does not answer delays the shutdown. */
 const STOP_ANSWER_TIMEOUT_MS = 1_000
 const TRANSFER_TIMEOUT_MS = 10_000
+/** How a stopping leader ranks the voters that are not healthy. A healthy one has its priority, which is at least 0. */
+const RANKS = { impaired: -1, silent: -2, notServing: -3 } as const
 
 /** What the leader has learned in its current term. */
 type Observations = {
@@ -89,16 +91,23 @@ export class PriorityJob {
     const { raft, clock } = this.#dependencies
     const status = raft.status()
     const ranked = await Promise.all(
-      activeVoters(status).map(async ({ nodeId, match }) => {
+      activeVoters(status).map(async ({ nodeId, match, cannotServe }) => {
         const askedMs = clock.monotonicMs()
         const facts = (await this.#ask([nodeId], STOP_ANSWER_TIMEOUT_MS)).get(nodeId)
         const nowMs = clock.monotonicMs()
-        if (facts === undefined) return { nodeId, match, rank: -2, roundTripMs: 0 }
+        if (facts === undefined)
+          return {
+            nodeId,
+            match,
+            rank: cannotServe ? RANKS.notServing : RANKS.silent,
+            roundTripMs: 0,
+          }
         const isHealthy =
           this.#isEligible(nodeId, facts, status) &&
           status.commit - match <= memberJobDefaults.lagMax &&
           !this.#backoff.isUnstable(nodeId, nowMs)
-        const rank = isHealthy ? (facts.priority ?? 0) : -1
+        const unhealthyRank = facts.canServe === false ? RANKS.notServing : RANKS.impaired
+        const rank = isHealthy ? (facts.priority ?? 0) : unhealthyRank
         return { nodeId, match, rank, roundTripMs: nowMs - askedMs }
       }),
     )

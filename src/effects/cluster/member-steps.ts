@@ -13,7 +13,7 @@ import {
   shouldVote,
   unknownAddressOf,
 } from '../../ledger/index.js'
-import { canStore, isWildcardAddress, type LogProgress } from '../../lib/index.js'
+import { canStore, isWildcardAddress, type LogProgress, preferServing } from '../../lib/index.js'
 
 /** A connected node, as it describes itself. */
 export type ConnectedNode = {
@@ -262,9 +262,11 @@ function checkedStep(change: MemberChange, view: MembersView, isForced = false):
 function transferStep(view: MembersView) {
   const { nodeId: self, addressBook, voters, transfersTried } = view
   if (transfersTried >= TRANSFERS_MAX) return null
-  const to = voters.filter(id => {
+  const candidateIds = voters.filter(id => {
     const stays = addressBook.some(member => member.nodeId === id && shouldVote(member))
     return id !== self && isLive(id, view) && stays
   })
+  const candidates = candidateIds.flatMap(id => view.progress.filter(peer => peer.nodeId === id))
+  const to = preferServing(candidates).map(peer => peer.nodeId)
   return to.length === 0 ? null : ({ type: 'transfer', to } as const)
 }

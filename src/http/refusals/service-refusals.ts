@@ -21,6 +21,8 @@ const unelectableCauses = {
   'no-voter': 'is not a voter',
   silent: 'does not answer the leader',
   behind: 'does not keep up with the log; check its disk and network',
+  'not-serving':
+    'cannot serve requests, and its /readyz says why. Wait until it is ready, or name no node to get a healthy one',
 }
 
 const pendingStates = {

@@ -16,6 +16,8 @@ export type LogProgress = {
   readonly waitMs?: number
   /** The node has reported that its disk hangs. */
   readonly isDiskStuck?: boolean
+  /** The node has reported that it cannot serve clients, for example because it applies entries late. */
+  readonly cannotServe?: boolean
 }
 
 /** Whether nothing is known against the node's log. What an older release cannot report counts in its favour. */
@@ -29,6 +31,17 @@ export function keepsUp({
 /** Whether the node could store a new entry, even slowly. Only such nodes count towards a quorum. */
 export function canStore(peer: LogProgress | undefined): boolean {
   return peer?.active === true && keepsUp(peer)
+}
+
+/**
+ * Drops the candidates for leadership that cannot serve clients, provided that one remains that can both serve and store.
+ * Otherwise all are kept, so that a cluster in which every node is behind can still change its leader.
+ */
+export function preferServing<Peer extends LogProgress>(
+  candidates: readonly Peer[],
+): readonly Peer[] {
+  const serving = candidates.filter(peer => !peer.cannotServe)
+  return serving.some(canStore) ? serving : candidates
 }
 
 /** Whether a new node has caught up with the leader's log. */

@@ -5,7 +5,7 @@ import type { Clock, NodeId, Raft, RaftStatus } from '../../raft/index.js'
 export type HandOverDependencies = {
   readonly raft: Pick<Raft, 'status' | 'roleStatus' | 'onStatus' | 'transferLeadership'>
   readonly clock: Clock
-  /** The voters to try, best first. By default they are ordered by the length of their logs. */
+  /** The voters to try, best first. By default, those that can serve come first, ordered by the length of their logs. */
   readonly successors?: () => Promise<readonly Successor[]>
 }
 
@@ -40,7 +40,11 @@ export async function handOverLeadership(
 function mostUpToDate(status: RaftStatus): Successor[] {
   // A peer's `match` is the last log index that it is known to have.
   return activeVoters(status)
-    .toSorted((left, right) => right.match - left.match)
+    .toSorted(
+      (left, right) =>
+        Number(left.cannotServe === true) - Number(right.cannotServe === true) ||
+        right.match - left.match,
+    )
     .map(({ nodeId }) => ({ nodeId, roundTripMs: 0 }))
 }
 

@@ -1,21 +1,26 @@
 // The checks of /readyz, in the order in which an operator should investigate them.
 import type { ReadinessCheck } from '../../http/index.js'
 import { LOG_WAIT_MS_MAX } from '../../lib/index.js'
-import type { Clock, NodeId, PeerLinkHealth, Raft, RaftStatus } from '../../raft/index.js'
+import type { Clock, PeerLinkHealth, Raft, RaftStatus } from '../../raft/index.js'
 import type { StoreView } from '../../store/index.js'
 import { describeUnresolvedPeers } from '../cluster/unresolved-peers.js'
+import type { HealthierPeers } from './healthier-peers.js'
 import { watchLeaderCommit } from './leader-commit.js'
 
 /** Grace period, so that an election does not make load balancers drop every node. Requests wait for the new leader. */
 const LEADERLESS_MS_MAX = 10_000
+/** A little longer than the limits for a missing or silent leader, because their reasons tell an operator more. */
+const CONFIRMATION_AGE_MS_MAX = 12_000
 /** Maximum lag behind the leader's commit index, in entries. */
 const LAG_ENTRIES_MAX = 10_000
 
-/**
- * The one check that a node may fail although it can serve. It comes last, because the restart scripts in deploy/ take
- * its reason to mean that all other checks pass.
- */
-const SLOW_DISK_CHECK = 'disk-speed'
+export type NodeCheck = ReadinessCheck & {
+  /** For a check whose result depends on the other nodes: whether this node itself can serve, as far as it knows. */
+  readonly canServe?: () => boolean
+}
+
+/** The leader judges a follower's disk for itself, and allows for one that stalls at times. It is told of these checks. */
+const CHECKS_FOR_LEADER = ['node', 'leader', 'log']
 
 export type ReadinessDependencies = {
   readonly raft: Raft
@@ -23,13 +28,12 @@ export type ReadinessDependencies = {
   readonly clock: Clock
   /** Why this node refuses requests; null if it accepts them. */
   readonly unavailableReason: () => string | null
-  /** Another node that is ready and whose disk is not slow; null if none is known. */
-  readonly findHealthierPeer: () => NodeId | null
+  readonly findHealthierPeer: HealthierPeers['find']
   /** Only used to explain why there is no leader. */
   readonly peerLinks?: () => readonly PeerLinkHealth[]
 }
 
-export function readinessChecks(dependencies: ReadinessDependencies): ReadinessCheck[] {
+export function readinessChecks(dependencies: ReadinessDependencies): NodeCheck[] {
   const { raft, store, clock, unavailableReason, findHealthierPeer, peerLinks } = dependencies
   /** When a leader (possibly this node) was last known. Initially the startup time. */
   let leaderKnownAtMs = clock.monotonicMs()
@@ -42,7 +46,31 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
   const asked = watchLeaderCommit(raft, clock)
   /** Whether this node has applied all that was committed before it started. */
   let caughtUp = false
-  return [
+
+  function backlogReason(): string | null {
+    const { role, lastIndex, leaderCommit, applyWaitMs } = raft.status()
+    const applied = store.appliedIndex()
+    // A leader's log has all that is committed, so a single node need not wait for an answer.
+    const leadsWithAllApplied = role === 'leader' && applied >= lastIndex
+    // The goal is fixed, since under steady writes a node is always a little behind.
+    const hasReachedGoal = asked.atStart !== null && applied >= asked.atStart
+    if (leadsWithAllApplied || hasReachedGoal) caughtUp = true
+    if (!caughtUp && asked.atStart === null) return 'no leader has said yet how far the log goes'
+    const behind = Math.max(leaderCommit, asked.atStart ?? 0, asked.latest) - applied
+    if (caughtUp && behind <= LAG_ENTRIES_MAX) {
+      const isTooLateForReads = applyWaitMs >= LOG_WAIT_MS_MAX
+      if (!isTooLateForReads) return null
+      const seconds = Math.round(applyWaitMs / 1000)
+      return role === 'leader'
+        ? `${seconds} s behind its own log: check this node's CPU and disk`
+        : `${seconds} s behind the leader: check this node's CPU, disk and network`
+    }
+    return applied === 0
+      ? 'waiting for its copy of the state'
+      : `${behind} entries behind the leader`
+  }
+
+  const checks: NodeCheck[] = [
     { name: 'node', check: unavailableReason },
     {
       name: 'leader',
@@ -52,7 +80,7 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
         const nowMs = clock.monotonicMs()
         if (leaderId !== 0) {
           leaderKnownAtMs = nowMs
-          return null
+          return unconfirmedReason(status)
         }
         const unresolved = describeUnresolvedPeers(peerLinks?.() ?? [])
         if (silentLeaderId !== undefined) {
@@ -65,7 +93,7 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
           leaderHeardMs ?? Number.POSITIVE_INFINITY,
           nowMs - leaderKnownAtMs,
         )
-        if (caughtUp && leaderlessMs <= LEADERLESS_MS_MAX) return null
+        if (caughtUp && leaderlessMs <= LEADERLESS_MS_MAX) return unconfirmedReason(status)
         const advice = leaderlessMs > LEADERLESS_MS_MAX ? noLeaderAdvice(status) : null
         if (advice !== null) return `no leader: ${advice}`
         const duration = caughtUp ? `for ${Math.round(leaderlessMs / 1000)} s` : 'yet'
@@ -75,26 +103,13 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
     {
       name: 'log',
       check() {
-        const { role, lastIndex, leaderCommit, applyWaitMs } = raft.status()
-        const applied = store.appliedIndex()
-        // A leader's log has all that is committed, so a single node need not wait for an answer.
-        const leadsWithAllApplied = role === 'leader' && applied >= lastIndex
-        // The goal is fixed, since under steady writes a node is always a little behind.
-        const hasReachedGoal = asked.atStart !== null && applied >= asked.atStart
-        if (leadsWithAllApplied || hasReachedGoal) caughtUp = true
-        if (!caughtUp && asked.atStart === null)
-          return 'no leader has said yet how far the log goes'
-        const behind = Math.max(leaderCommit, asked.atStart ?? 0, asked.latest) - applied
-        if (caughtUp && behind <= LAG_ENTRIES_MAX) {
-          // The leader stays ready, or a backlog on all nodes would empty the load balancer.
-          const isTooLateForReads = role !== 'leader' && applyWaitMs >= LOG_WAIT_MS_MAX
-          if (!isTooLateForReads) return null
-          return `${Math.round(applyWaitMs / 1000)} s behind the leader: check this node's disk and network`
-        }
-        return applied === 0
-          ? 'waiting for its copy of the state'
-          : `${behind} entries behind the leader`
+        const reason = backlogReason()
+        // If all nodes are behind, as during a large import, the leader stays ready so that the cluster is reachable.
+        const isLastResort =
+          caughtUp && raft.roleStatus().role === 'leader' && findHealthierPeer('any-disk') === null
+        return isLastResort ? null : reason
       },
+      canServe: () => backlogReason() === null,
     },
     {
       name: 'disk',
@@ -117,19 +132,31 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
       },
     },
     {
-      name: SLOW_DISK_CHECK,
+      // This check comes last, because the restart scripts in deploy/ take its reason to mean that all others pass.
+      name: 'disk-speed',
+      canServe: () => true,
       check() {
-        const peerId = raft.status().diskSlow ? findHealthierPeer() : null
+        const peerId = raft.status().diskSlow ? findHealthierPeer('fast-disk') : null
         if (peerId === null) return null
         return `writes to the log keep stalling, and node ${peerId} is ready with a healthy disk`
       },
     },
   ]
+  const checksForLeader = checks.filter(({ name }) => CHECKS_FOR_LEADER.includes(name))
+  raft.setServingCheck(() => {
+    try {
+      return canServe(checksForLeader)
+    } catch {
+      // The state cannot be read, for example while a snapshot replaces it.
+      return false
+    }
+  })
+  return checks
 }
 
-/** Whether this node can answer requests, however slowly. It never depends on the readiness of other nodes. */
-export function canServe(checks: readonly ReadinessCheck[]): boolean {
-  return checks.every(({ name, check }) => name === SLOW_DISK_CHECK || check() === null)
+/** Whether this node can answer requests in time. It never depends on the readiness of other nodes. */
+export function canServe(checks: readonly NodeCheck[]): boolean {
+  return checks.every(each => each.canServe?.() ?? each.check() === null)
 }
 
 /** The reason of the first check that fails; null if the node is ready. */
@@ -139,6 +166,20 @@ export function firstFailure(checks: readonly ReadinessCheck[]): string | null {
     if (reason !== null) return reason
   }
   return null
+}
+
+/**
+ * Catches a node that has just been resumed, and still believes in the leader that it knew before, possibly itself.
+ * The only voter needs no confirmation, because nobody can have replaced it.
+ */
+function unconfirmedReason({ nodeId, membership, confirmationAgeMs }: RaftStatus): string | null {
+  const ageMs = confirmationAgeMs ?? 0
+  if (ageMs <= CONFIRMATION_AGE_MS_MAX) return null
+  const isOnlyVoter = [...membership.voters, ...membership.votersOutgoing].every(
+    id => id === nodeId,
+  )
+  if (isOnlyVoter) return null
+  return `no quorum has confirmed the leader for ${Math.round(ageMs / 1000)} s: check the links between the voters`
 }
 
 /** If there is no leader because disks were restored from older copies, says so and what to do; otherwise null. */

@@ -157,6 +157,12 @@ export function addWebhookGauge(registry: Registry, inFlight: () => number): voi
   )
 }
 
+export function addServingGauge(registry: Registry, canServe: () => boolean): void {
+  addGauge(registry, 'ipam_can_serve', '1 while this node can answer requests in time', () =>
+    Number(canServe()),
+  )
+}
+
 export function addNodeGauges(
   registry: Registry,
   parts: {
@@ -177,6 +183,12 @@ export function addNodeGauges(
     () => raft.status().commit,
   )
   addGauge(registry, 'raft_applied_index', 'Last applied index', () => store.appliedIndex())
+  addGauge(
+    registry,
+    'raft_apply_wait_seconds',
+    'How long the oldest committed entry has waited to be applied here',
+    () => raft.status().applyWaitMs / 1000,
+  )
   addGauge(registry, 'raft_log_entries', 'Entries kept in the log', () => {
     const { firstIndex, lastIndex } = raft.status()
     return lastIndex - firstIndex + 1

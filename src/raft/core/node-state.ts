@@ -33,6 +33,8 @@ export class NodeState {
   mayVote: boolean
   /** This node's disk is stalled, so it should not be the leader. */
   diskStalled = false
+  /** Whether a peer has reported that it cannot serve clients. */
+  cannotServe: (nodeId: NodeId) => boolean = () => false
 
   /** The latest entry that a member with an intact history is known to have committed. */
   knownCommitted: EntryId = { index: 0, term: 0 }

@@ -331,6 +331,11 @@ export class RaftNode {
     this.#node.diskStalled = stalled
   }
 
+  /** Supplies what is known about the peers' ability to serve clients, by which a successor is chosen. */
+  setCannotServe(cannotServe: (nodeId: NodeId) => boolean): void {
+    this.#node.cannotServe = cannotServe
+  }
+
   status(): RaftNodeStatus {
     const { nodeId, role, term, vote, leaderId, log, membership } = this.#node
     const missing = this.#node.lacksCommitted ? this.#node.knownCommitted : null

@@ -68,6 +68,7 @@ function transferTicksMax(node: NodeState, target: Progress): number {
  * A leader whose disk stalls hands over to a follower whose disk is clearly better. It waits until a quorum of other
  * nodes has stored an entry that it has not stored itself, which proves that their disks work. If all nodes share one
  * slow or hung storage system, for example, a transfer would gain nothing, and this leader can go on serving reads.
+ * A follower that cannot serve clients is chosen only if no other can.
  */
 export function transferAwayFromStalledDisk(node: NodeState): void {
   const { nodeId: self, peers, log, membership } = node
@@ -79,8 +80,10 @@ export function transferAwayFromStalledDisk(node: NodeState): void {
   const stalledTicks = peers.get(self)?.currentWriteTicks ?? 0
   const isClearlyBetter = (peer: Progress): boolean =>
     CLEARLY_BETTER_FACTOR * Math.max(peer.writeTicks, peer.currentWriteTicks) < stalledTicks
-  const [successor] = writing
-    .filter(peer => !peer.learner && isVoter(membership, peer.nodeId) && isClearlyBetter(peer))
+  const voters = writing.filter(peer => !peer.learner && isVoter(membership, peer.nodeId))
+  const serving = voters.filter(peer => !node.cannotServe(peer.nodeId))
+  const [successor] = (serving.length > 0 ? serving : voters)
+    .filter(isClearlyBetter)
     .sort((left, right) => right.match - left.match)
   if (successor !== undefined) transferTo(node, successor.nodeId)
 }

@@ -8,7 +8,7 @@ import {
   quorumRiskOfRemoving,
 } from '../../gateway/index.js'
 import type { Member } from '../../ledger/index.js'
-import { canStore, type LogProgress } from '../../lib/index.js'
+import { canStore, type LogProgress, preferServing } from '../../lib/index.js'
 import type { Access } from '../access.js'
 import { ServiceRefused } from '../refusals.js'
 import { isHeard, progressOf } from './blockers.js'
@@ -32,7 +32,7 @@ export type MemberRefusal =
   | {
       readonly code: 'not-electable'
       readonly nodeId: number
-      readonly cause: 'no-voter' | 'silent' | 'behind'
+      readonly cause: 'no-voter' | 'silent' | 'behind' | 'not-serving'
     }
   | { readonly code: 'last-voter'; readonly nodeId: number; readonly change: Reduction }
   | { readonly code: 'member-unreachable'; readonly nodeId: number; readonly isDiskStuck: boolean }
@@ -169,6 +169,11 @@ function candidatesIn(access: Access, { leaderId, voters, progress }: LeaderView
   )
 }
 
+/** The candidates, without those that cannot serve if a better one exists. */
+function successorsIn(access: Access, view: LeaderView): readonly LogProgress[] {
+  return preferServing(candidatesIn(access, view))
+}
+
 function isElectable(peer: LogProgress, { probeIndex = 0 }: QuorumEvidence): boolean {
   return canStore(peer) && peer.match >= probeIndex
 }
@@ -179,23 +184,27 @@ function awaitsSuccessor(
   view: LeaderView & QuorumEvidence,
   target: number | null,
 ): boolean {
-  const candidates = candidatesIn(access, view).filter(
-    ({ nodeId }) => nodeId === (target ?? nodeId),
+  const isWanted = ({ nodeId }: LogProgress): boolean => nodeId === (target ?? nodeId)
+  const isProven = successorsIn(access, view).some(
+    peer => isWanted(peer) && isElectable(peer, view),
   )
-  return candidates.length > 0 && !candidates.some(peer => isElectable(peer, view))
+  return candidatesIn(access, view).some(isWanted) && !isProven
 }
 
 function requireElectable(access: Access, view: LeaderView & QuorumEvidence, nodeId: number): void {
   if (!membersOf(access).some(member => member.nodeId === nodeId))
     throw new ServiceRefused({ code: 'member-not-found', nodeId })
   const peer = candidatesIn(access, view).find(candidate => candidate.nodeId === nodeId)
-  if (peer !== undefined && isElectable(peer, view)) return
-  const cause = peer === undefined ? 'no-voter' : peer.active ? 'behind' : 'silent'
-  throw new ServiceRefused({ code: 'not-electable', nodeId, cause })
+  const refusal = { code: 'not-electable', nodeId } as const
+  if (peer === undefined) throw new ServiceRefused({ ...refusal, cause: 'no-voter' })
+  if (canStore(peer) && !successorsIn(access, view).includes(peer))
+    throw new ServiceRefused({ ...refusal, cause: 'not-serving' })
+  if (!isElectable(peer, view))
+    throw new ServiceRefused({ ...refusal, cause: peer.active ? 'behind' : 'silent' })
 }
 
 function mostCaughtUp(access: Access, view: LeaderView & QuorumEvidence): number {
-  const [best] = candidatesIn(access, view)
+  const [best] = successorsIn(access, view)
     .filter(peer => isElectable(peer, view))
     .sort((left, right) => right.match - left.match)
   if (best !== undefined) return best.nodeId

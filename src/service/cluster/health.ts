@@ -28,6 +28,7 @@ import {
 } from './links.js'
 import { nonVoterDelays, nonVoterIdsOf } from './non-voters.js'
 import { secretTrouble } from './secret-change.js'
+import { canServe, describeNotServing } from './serving.js'
 import { describeUnreachable } from './unreachable.js'
 import { describeTooOld, upgradeTrouble } from './upgrade.js'
 
@@ -66,6 +67,8 @@ export type Health = {
   readonly reachable: ReadonlySet<number>
   /** The reachable members that could store a new entry. Without a leader, nothing is known against any of them. */
   readonly storing: ReadonlySet<number>
+  /** Whether each member can serve clients; null if that is unknown. */
+  readonly serving: ReadonlyMap<number, boolean | null>
   readonly hasMajority: boolean
   readonly links: readonly Link[]
   /** How many more voters may fail, whichever they are, so that a quorum of the rest can still commit a write. */
@@ -146,6 +149,7 @@ export function healthOf(examination: Examination): Health {
   return {
     reachable,
     storing,
+    serving: new Map(reports.map(report => [report.nodeId, canServe(report, leader)])),
     links,
     hasMajority,
     failuresTolerated: hasMajority ? spare : 0,
@@ -221,7 +225,11 @@ function replicationTrouble(
       `${lag}. If that lasts, check its disk and network.`,
     )
   const reason = member === undefined ? null : memberChangeBlockedReason(member, members, leader)
-  if (reason === null) return []
+  if (reason === null) {
+    const failure = describeNotServing(report, leader, member)
+    const code = isNonVoter ? 'non-voter-not-serving' : 'not-serving'
+    return failure === null ? [] : found(code, failure)
+  }
   const nonVoterChange = isNonVoter ? 'finish joining' : 'give up its vote'
   const change = member?.leaving ? 'leave' : member?.nonVoting ? nonVoterChange : 'vote'
   return found('change-held', `cannot ${change} yet: ${reason}`)

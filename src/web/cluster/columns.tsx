@@ -7,6 +7,7 @@ import {
   hasTrouble,
   isJoining,
   isNonVoter,
+  isNotServing,
   isOutdated,
   isStuck,
   type Member,
@@ -89,11 +90,17 @@ function roleOf(member: Member): ReactNode {
   return role === 'leader' && isReachable ? <b>{t('leads')}</b> : t('votes')
 }
 
+function faultOf(member: Member): 'unreachable' | 'stuck' | 'notServing' | null {
+  if (!member.reachable) return 'unreachable'
+  if (isStuck(member)) return 'stuck'
+  return isNotServing(member) ? 'notServing' : null
+}
+
 function NodeName({ member }: { readonly member: Member }): ReactNode {
-  const { node_id: id, addr, reachable: isReachable, name } = member
+  const { node_id: id, addr, name } = member
   // An absent non-voter is shown in amber, because red would suggest a risk to the quorum.
   const [absentDot, absentText] = isNonVoter(member) ? ['away', 'soon-word'] : ['ill', 'wrong-word']
-  const fault = !isReachable ? 'unreachable' : isStuck(member) ? 'stuck' : null
+  const fault = faultOf(member)
   const health = fault !== null ? absentDot : isJoining(member) ? 'new' : 'well'
   return (
     <>

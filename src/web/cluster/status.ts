@@ -19,6 +19,9 @@ export const hasPendingChange = (member: Member): boolean =>
 export const canStore = (member: Member): boolean => member.can_store ?? member.reachable
 /** It answers, but its disk hangs or its log has stopped advancing. */
 export const isStuck = (member: Member): boolean => member.reachable && !canStore(member)
+/** It stores entries, but cannot answer requests, for example because it applies them late. */
+export const isNotServing = (member: Member): boolean =>
+  member.can_serve === false && member.can_store === true && !isJoining(member) && !member.leaving
 export const canBecomeLeader = (member: Member): boolean =>
   member.role === 'follower' && canStore(member)
 
@@ -86,6 +89,7 @@ export function healthHeadline(status: Status): string {
       voters.filter(({ reachable }) => !reachable),
     ),
     ...nameNodes('nodesStuck', voters.filter(isStuck)),
+    ...nameNodes('nodesNotServing', voters.filter(isNotServing)),
   ]
   const all = status.members.length
   const hasBrokenLink = status.attention.some(({ code }) => code === 'link-down')

@@ -32,8 +32,8 @@ export function ClusterState(): ReactNode {
   if (!data) return null
   const absent = status.data?.members.filter(({ reachable }) => !reachable) ?? []
   const isVoterAbsent = !absent.every(isNonVoter)
-  const isDegraded = status.data?.attention.some(
-    ({ code }) => code === 'link-down' || code === 'slow-disk' || code === 'stuck',
+  const isDegraded = status.data?.attention.some(({ code }) =>
+    ['link-down', 'slow-disk', 'stuck', 'not-serving'].includes(code),
   )
   const isHealthy = isReachable && !isDegraded && !isVoterAbsent && data.leader_id !== null
   return (

@@ -132,6 +132,13 @@ t.test('an unfit node is passed over, also by a stopping leader', async t => {
   }
 })
 
+t.test('a stopping leader prefers a slow disk to a node that cannot serve', async t => {
+  const world = await new World().start()
+  world.facts[2] = { canServe: false }
+  world.facts[3] = { diskSlow: true }
+  t.equal(await world.handOver(), 3)
+})
+
 t.test('falling behind restarts the minute', async t => {
   const world = await new World().start()
   await world.leaderAfter(30)

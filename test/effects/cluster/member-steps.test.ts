@@ -166,6 +166,15 @@ t.test('a leaving leader transfers leadership, and leaves anyway if nobody takes
     live: [1, 3, 4],
   }
   t.strictSame(nextMemberStep(view(large)), { type: 'transfer', to: [3, 4] })
+  const stepIfLate = (...lateIds: number[]) => {
+    const progress = view({}).progress.map(peer => ({
+      ...peer,
+      cannotServe: lateIds.includes(peer.nodeId),
+    }))
+    return nextMemberStep(view({ addressBook, progress }))
+  }
+  t.strictSame(stepIfLate(2), { type: 'transfer', to: [3] }, 'node 2 cannot serve')
+  t.strictSame(stepIfLate(2, 3), { type: 'transfer', to: [2, 3] }, 'neither can')
   t.strictSame(
     nextMemberStep(view({ addressBook, transfersTried: TRANSFERS_MAX })),
     change(['remove', 1]),

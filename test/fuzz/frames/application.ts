@@ -11,7 +11,7 @@ import { MemberFactsExchange } from '../../../src/gateway/member-facts.js'
 import { PeerSearch } from '../../../src/gateway/peer-search.js'
 import { judge } from '../../../src/raft/disk-rollback/check-report.js'
 import { decodeReport, isReport } from '../../../src/raft/disk-rollback/report.js'
-import { HungDisks } from '../../../src/raft/hung-disks.js'
+import { HealthNotices } from '../../../src/raft/health-notices.js'
 import type { Raft } from '../../../src/raft/index.js'
 import { decodeRequest, encodeRequest } from '../../../src/store/index.js'
 import { membership, silentLog } from '../../store/support.js'
@@ -135,7 +135,7 @@ export const applicationFrames: Part = {
   ],
   async run(input) {
     const claims = [
-      new HungDisks(createRaft('leader')).onFrame(PEER_ID, input, 0),
+      new HealthNotices(createRaft('leader')).onFrame(PEER_ID, input, 0),
       receiveReport(input),
       receiveComparison(input),
       decodeForwardFrame(input) !== null,

@@ -1,11 +1,14 @@
 // Readiness of nodes whose leader does not answer or whose disks are slow, on real Raft drivers in virtual time.
 
 import type { NodeFacts } from '../../../src/gateway/index.js'
+import { handOverLeadership } from '../../../src/node/cluster/hand-over.js'
 import { watchHealthierPeers } from '../../../src/node/health/healthier-peers.js'
 import { onceReady } from '../../../src/node/health/once-ready.js'
 import { canServe, firstFailure, readinessChecks } from '../../../src/node/health/readiness.js'
 import { ReadinessReport } from '../../../src/node/health/readiness-report.js'
+import { send } from '../../sim/maintenance/administrator.js'
 import { setVoting } from '../../sim/world/membership.js'
+import { delayApplying } from '../../sim/world/slow-apply.js'
 import {
   allocate,
   allocationOf,
@@ -182,14 +185,72 @@ t.test('a follower that is too far behind to answer reads is not ready', async t
   t.same(failures(follower), [])
 })
 
-t.test('the leader stays ready if all nodes are behind', async t => {
-  const { cluster, failures, leader } = await start()
-  for (const { driver } of cluster.nodes) {
-    const status = driver.status.bind(driver)
-    driver.status = () => ({ ...status(), applyWaitMs: 60_000 })
-  }
-  t.same(
-    cluster.nodes.filter(node => failures(node).length === 0).map(node => node.nodeId),
-    [leader.nodeId],
+/** Starts a cluster in which the chosen nodes have not applied an entry that was committed 12 s ago. */
+async function startWithLate(choose: (nodes: readonly GatewayNode[]) => readonly GatewayNode[]) {
+  const started = await start()
+  const { cluster, leader } = started
+  const followers = cluster.followersOf(leader) as [GatewayNode, GatewayNode]
+  for (const node of choose([leader, ...followers])) delayApplying(node, node.store, 60_000)
+  leader.driver.probeDisks(0)
+  await cluster.clock.run(12_000)
+  const transferTo = ({ nodeId }: GatewayNode) =>
+    cluster.runUntilSettled(send(leader, { action: 'transfer', voterId: nodeId, newId: 0 }))
+  return { ...started, followers, transferTo }
+}
+
+t.test('a leader that applies late is not ready while another voter can serve', async t => {
+  const { cluster, leader, failures, peers } = await startWithLate(nodes => nodes.slice(0, 1))
+  t.match(failures(leader), [/^1\d s behind its own log/])
+  peers.report = facts => ({ ...facts, diskSlow: true })
+  await cluster.clock.run(1_100)
+  t.equal(failures(leader).length, 1, 'a slow disk is better than no answer')
+  peers.report = () => OLD_FACTS
+  await cluster.clock.run(1_100)
+  t.same(failures(leader), [], 'it does not rely on peers that say nothing')
+})
+
+t.test('if all nodes are behind, the leader stays ready and can hand over', async t => {
+  const { cluster, leader, follower, failures, checksOf, transferTo } = await startWithLate(
+    all => all,
   )
+  const readyIds = () =>
+    cluster.nodes.filter(node => failures(node).length === 0).map(node => node.nodeId)
+  t.same(readyIds(), [leader.nodeId])
+  t.notOk(canServe(checksOf(leader)))
+  await transferTo(follower)
+  t.same(readyIds(), [follower.nodeId])
+})
+
+t.test('a transfer to a node that applies late is refused until it has caught up', async t => {
+  const { cluster, follower, transferTo } = await startWithLate(nodes => nodes.slice(1, 2))
+  const refusal = await transferTo(follower).catch(error => error.refusal)
+  t.has(refusal, { code: 'not-electable', cause: 'not-serving' })
+  await cluster.clock.run(110_000)
+  await t.resolves(transferTo(follower))
+})
+
+for (const late of [0, 1])
+  for (const cause of ['a shutdown', 'a stalled disk'])
+    t.test(`after ${cause}, leadership avoids follower ${late}, which applies late`, async t => {
+      const { cluster, leader, followers } = await startWithLate(nodes =>
+        nodes.slice(late + 1, late + 2),
+      )
+      const { driver: raft, process: clock } = leader
+      if (cause === 'a shutdown') void handOverLeadership({ electionMs: 400 }, { raft, clock })
+      else {
+        leader.disk.hang()
+        raft.probeDisks(0)
+      }
+      await cluster.clock.run(3_000)
+      t.equal(followers[1 - late]?.driver.status().role, 'leader')
+    })
+
+t.test('a resumed leader is not ready until a quorum has confirmed a leader', async t => {
+  const { cluster, leader, failures } = await start()
+  leader.process.suspend()
+  await cluster.clock.run(20_000)
+  leader.process.resume()
+  t.match(failures(leader), [/^no quorum has confirmed the leader for 2\d s/])
+  await cluster.clock.run(500)
+  t.same(failures(leader), [])
 })

@@ -12,6 +12,7 @@ function raftWith(status: { leaderCommit: number }, listeners: ((status: object)
     status: () => status,
     roleStatus: () => status,
     setLeaderSilentSince: () => {},
+    setServingCheck: () => {},
     readIndex: async () => status.leaderCommit,
     onStatus: listeners.push.bind(listeners),
   } as never

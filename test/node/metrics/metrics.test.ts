@@ -10,6 +10,7 @@ import { HttpMetrics } from '../../../src/http/metrics.js'
 import { comparisonMetrics } from '../../../src/node/health/divergence-monitor.js'
 import {
   addNodeGauges,
+  addServingGauge,
   addWebhookGauge,
   mailMetrics,
   raftMetrics,
@@ -42,6 +43,7 @@ const progressOf = (nodeId: number, overrides: Partial<PeerProgress> = {}): Peer
   waitMs: 0,
   writeMs: 0,
   isDiskStuck: false,
+  cannotServe: false,
   next: 101,
   learner: false,
   active: true,
@@ -168,6 +170,7 @@ t.test('every metric in the manual exists, and every metric has a help text', as
   const { store } = await openGateway(t)
   raftMetrics(registry)
   const raft = {} as Parameters<typeof addNodeGauges>[1]['raft'] & PeerMetricsParts['raft']
+  addServingGauge(registry, () => true)
   addNodeGauges(registry, { raft, store, pendingCount: () => 0 })
   addScopeGauges(registry, store, {} as Parameters<typeof addScopeGauges>[2])
   addPeerMetrics(registry, { raft, traffic: () => [], clock: { monotonicMs: () => 0 } })

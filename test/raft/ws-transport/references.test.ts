@@ -3,7 +3,7 @@ import { Packr } from 'msgpackr'
 import { decode, HASH_REQUEST } from '../../../src/effects/cluster/comparison-frames.js'
 import { unpackFrame } from '../../../src/gateway/frame-fields.js'
 import { decodeReport } from '../../../src/raft/disk-rollback/report.js'
-import { HungDisks } from '../../../src/raft/hung-disks.js'
+import { HealthNotices } from '../../../src/raft/health-notices.js'
 import { decodeSnapshotReply } from '../../../src/raft/snapshots/frames.js'
 import { decodeFrame } from '../../../src/raft/ws-transport/frame-codec.js'
 import { unpack } from '../../../src/store/codec/packed.js'
@@ -20,7 +20,7 @@ function readEach(packr: Packr): Readonly<Record<string, boolean>> {
       return false
     }
   }
-  const disks = new HungDisks({ sendApplication: () => {} })
+  const disks = new HealthNotices({ sendApplication: () => {} })
   disks.onFrame(1, packr.pack([24, true, repeated]), 0)
   const report = [13, 2, 5, 2, Buffer.alloc(32), true, 6, 2, 4, 2, 6, 2, repeated]
   const snapshot = [8, 1, 1, 1, 1, [1], shared, shared, shared, false]
@@ -29,7 +29,7 @@ function readEach(packr: Packr): Readonly<Record<string, boolean>> {
     comparison: decode(packr.pack([HASH_REQUEST, 1, repeated])) !== null,
     command: succeeds(() => unpack(packr.pack(repeated))),
     report: decodeReport(packr.pack(report)) !== null,
-    diskNotice: disks.has(1),
+    diskNotice: disks.faultsOf(1).isDiskStuck,
     snapshotReply: succeeds(() => decodeSnapshotReply(packr.pack([5, repeated]))),
     raft: succeeds(() => decodeFrame(packr.pack([snapshot]), { from: 1, to: 2 })),
   }

@@ -65,6 +65,8 @@ t.test('each trouble is named once, with its node and its cure', async t => {
     [{ leader: null, dead: [2, 3] }, /^no-leader .*recover/, /^unreachable 2/, /^unreachable 3/],
     [{ dead: [2], more: { raft } }, /^history-conflict 2 .*put back/],
     [{ progress: { match: 4990 } }],
+    [withFacts({ canServe: false }), /^not-serving 2 .*readyz/],
+    [{ progress: { cannotServe: true } }, /^not-serving 2 /],
     [{ progress: { match: 100 } }, /^lagging 2 .*4900 entries/],
     [{ dead: [3], cluster: { members: [leaving] } }, /^unreachable 3/, /^change-held 2 .*leave/],
     [{ report: { software: { ...software, commandVersion: 14 } } }, /^mixed-versions .*14\) on 2/],

@@ -1,20 +1,25 @@
 // Checks that an administrator's unforced change never stops a cluster that was serving, although disks are slow, one
-// hangs for good, or one node is far behind on a thin link. It runs Raft and the leader's job with the default options.
+// hangs for good, or one node is far behind on a thin link or in applying. It runs Raft and the leader's job with the
+// default options.
 import { loadConfig } from '../../../src/config/index.js'
 import { jobWakeups, MemberJob, memberJobDefaults } from '../../../src/effects/index.js'
 import { GatewayError } from '../../../src/gateway/index.js'
 import { COMMAND_VERSION } from '../../../src/ledger/index.js'
+import { readinessChecks } from '../../../src/node/health/readiness.js'
 import { coreOptions, driverOptions } from '../../../src/node/options.js'
 import { ServiceRefused } from '../../../src/service/index.js'
 import { allocate, GatewayCluster, type GatewayNode } from '../../support/gateway-cluster.js'
 import { LAN, pick } from '../liveness/conditions.js'
 import type { SeedReport } from '../report.js'
 import { asConnectedNode, raftAddress } from '../world/jobs.js'
+import { delayApplying } from '../world/slow-apply.js'
 import { ACTIONS, addition, type Request, send, submit } from './administrator.js'
 
 const IMPAIRMENTS = ['none', 'hung disk', 'hung disk', 'backlog'] as const
 /** The backlog takes 32 s at 2 Mbit/s. */
 const BACKLOG = { entries: 20, entryBytes: 400_000, bytesPerMs: 250 } as const
+/** A node that applies slowly stays behind for the whole run, and is too far behind to serve after `noticedMs`. */
+const SLOW_APPLYING = { delayMs: 3_600_000, noticedMs: 13_000 } as const
 const CLIENT_PAUSE_MS = 700
 const SETTLE_MS_MAX = 300_000
 
@@ -24,7 +29,7 @@ type Conditions = {
   /** All disks are about as slow, as on shared storage. */
   readonly areDisksAlike: boolean
   readonly roundTripMs: number
-  readonly impairment: (typeof IMPAIRMENTS)[number]
+  readonly impairment: (typeof IMPAIRMENTS)[number] | 'slow applying'
   /** From the start of these conditions until the request. */
   readonly delayMs: number
   /** No client writes until the request has been answered. */
@@ -64,7 +69,7 @@ export class MaintenanceSimulation {
       fsyncMs: pick(random, [1, 1, 30, 150, 400, 1_500, 3_000]),
       areDisksAlike: random() < 0.5,
       roundTripMs: pick(random, [1, 1, 20, 150, 600]),
-      impairment: pick(random, IMPAIRMENTS),
+      impairment: seed % 7 === 2 ? 'slow applying' : pick(random, IMPAIRMENTS),
       delayMs: pick(random, [0, 2_000, 12_000]),
       isIdle: random() < 0.4,
     }
@@ -104,8 +109,14 @@ export class MaintenanceSimulation {
     const { delayMs, isIdle } = this.#conditions
     const action = pick(random, ['transfer', 'transfer', 'remove', ...ACTIONS] as const)
     const leader = await this.#begin(action === 'promote')
-    const request = { action, voterId: pick(random, this.#voters).nodeId, newId: 9 }
-    await this.#impair(leader, action === 'transfer' || action === 'remove' || action === 'demote')
+    const appliesSlowly = this.#conditions.impairment === 'slow applying'
+    // A node that applies slowly matters most when the leader has to choose a successor.
+    const voter = appliesSlowly && action !== 'transfer' ? leader : pick(random, this.#voters)
+    const request = { action, voterId: voter.nodeId, newId: 9 }
+    await this.#impair(
+      leader,
+      appliesSlowly || action === 'transfer' || action === 'remove' || action === 'demote',
+    )
     this.#slowDisks()
     this.#watchTerms()
     // The clients and the administrator use a node that works and stays.
@@ -179,11 +190,27 @@ export class MaintenanceSimulation {
       }
     if (impaired !== null) this.#note(`node ${impaired.nodeId}: ${impairment}`)
     if (impairment === 'hung disk') impaired?.disk.hang()
+    if (impairment === 'slow applying' && impaired !== null) await this.#starve(impaired, leader)
     if (impairment !== 'backlog') return
     // The ledger refuses such a description, but only after it has been replicated.
     const command = allocate(1, 'large', 'x'.repeat(BACKLOG.entryBytes))
     const writes = Array.from({ length: BACKLOG.entries }, () => leader.submit(command))
     await this.#cluster.runUntilSettled(Promise.all(writes))
+  }
+
+  async #starve(node: GatewayNode, leader: GatewayNode): Promise<void> {
+    const { driver: raft, store, process: clock } = node
+    readinessChecks({
+      raft,
+      store,
+      clock,
+      unavailableReason: () => null,
+      findHealthierPeer: () => null,
+    })
+    await this.#cluster.clock.run(2_000)
+    delayApplying(node, store, SLOW_APPLYING.delayMs)
+    await this.#cluster.runUntilSettled(leader.submit(allocate(1, 'late')))
+    await this.#cluster.clock.run(SLOW_APPLYING.noticedMs)
   }
 
   #slowDisks(): void {
@@ -253,6 +280,8 @@ export class MaintenanceSimulation {
   /** Slow disks are no reason to refuse, and the impaired node itself can always be taken out. */
   #mustSucceed({ action, voterId }: Request): boolean {
     const takesOut = action === 'remove' || action === 'demote' || action === 'replace'
+    if (this.#conditions.impairment === 'slow applying')
+      return action !== 'transfer' || voterId !== this.#impaired?.nodeId
     return this.#impaired === null || (takesOut && voterId === this.#impaired.nodeId)
   }
 
@@ -277,6 +306,8 @@ export class MaintenanceSimulation {
     if (leaderIds.slice(0, -1).includes(0))
       this.#findings.push(`an election failed; the leaders were ${leaderIds.join(', ')}`)
     const { areDisksAlike, impairment } = this.#conditions
+    if (impairment === 'slow applying' && leaderIds.some(id => id === this.#impaired?.nodeId))
+      this.#findings.push('leadership went to the node that cannot serve')
     const hasReasonToLeave = !areDisksAlike || impairment === 'hung disk'
     const takesLeaderOut =
       voterId === firstLeader.nodeId && action !== 'add' && action !== 'promote'

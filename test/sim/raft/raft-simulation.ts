@@ -1,11 +1,13 @@
-// Raft and its driver with a trivial state machine, under crashes, pauses, partitions, leadership transfers and late
-// ReadIndex replies. No acknowledged write may be lost, and no read may be stale. Without the ledger, a seed takes a
-// fraction of a second.
+// Raft and its driver with a trivial state machine, under crashes, pauses, suspends, partitions, leadership transfers,
+// slow applying and late ReadIndex replies. No acknowledged write may be lost, and no read may be older than it claims.
+// Without the ledger, a seed takes a fraction of a second.
 
 import type { AppliedCommand } from '../../support/memory-state-machine.js'
 import { type ClusterNode, RaftCluster } from '../../support/raft-cluster.js'
 import type { SeedReport } from '../report.js'
 import { Findings } from '../watch/findings.js'
+import { delayApplying } from '../world/slow-apply.js'
+import { FreshReads } from './fresh-reads.js'
 import { NonVoters } from './non-voters.js'
 
 const FAULT_PHASE_MS = 8_000
@@ -13,6 +15,7 @@ const STEP_MS = 40
 const READ_TIMEOUT_MS = 3_000
 /** Longer than the batcher waits before a retry, and than the core waits before it gives a read up. */
 const REPLY_DELAY_MS_MAX = 1_500
+const APPLY_DELAY_MS_MAX = 300
 
 export class RaftSimulation {
   readonly cluster: RaftCluster
@@ -26,6 +29,9 @@ export class RaftSimulation {
   readonly #faulty = new Map<ClusterNode, 'dead' | 'paused'>()
   /** Half of the runs with five nodes promote and demote them. */
   readonly #nonVoters: NonVoters | null
+  readonly #freshReads: FreshReads
+  /** Ends the fault of the node that applies slowly; null if none does. */
+  #endSlowApplying: (() => void) | null = null
 
   constructor(readonly seed: number) {
     this.cluster = new RaftCluster({
@@ -37,6 +43,7 @@ export class RaftSimulation {
     })
     const findings = new Findings(finding => this.#findings.push(finding))
     this.#nonVoters = [3, 6].includes(seed % 12) ? new NonVoters(this.cluster, findings) : null
+    this.#freshReads = new FreshReads(this.cluster, findings)
   }
 
   async run(): Promise<SeedReport> {
@@ -54,7 +61,11 @@ export class RaftSimulation {
       findings: this.#findings,
       trace: this.#trace,
       events: { 'Raft promotions and demotions': this.#nonVoters?.changes ?? 0 },
-      checks: { 'Raft commands': this.#acknowledged.length, 'Raft reads': this.#readCount },
+      checks: {
+        'Raft commands': this.#acknowledged.length,
+        'Raft reads': this.#readCount,
+        'Raft reads with freshness': this.#freshReads.count,
+      },
       faults: this.#faults,
     }
   }
@@ -81,6 +92,8 @@ export class RaftSimulation {
       for (let client = 0; client < 3; client++) this.#propose()
       const reader = this.#pick()
       if (!this.#faulty.has(reader)) void this.#read(reader)
+      const freshReader = this.#pick()
+      if (!this.#faulty.has(freshReader) && random() < 0.3) void this.#freshReads.read(freshReader)
       await clock.run(STEP_MS)
       this.#observe()
     }
@@ -118,9 +131,11 @@ export class RaftSimulation {
       return 'crash'
     }
     if (dice < 0.5 && mayFailAnother) {
-      node.process.pause()
       this.#faulty.set(node, 'paused')
-      return 'pause'
+      const isSuspend = random() < 0.5
+      if (isSuspend) node.process.suspend()
+      else node.process.pause()
+      return isSuspend ? 'suspend' : 'pause'
     }
     if (dice < 0.6) {
       network.isolate(node.nodeId)
@@ -138,6 +153,11 @@ export class RaftSimulation {
       node.driver.transferLeadership(this.#pick().nodeId)
       return 'leadership transfer'
     }
+    if (dice < 0.94) {
+      this.#endSlowApplying?.()
+      this.#endSlowApplying = delayApplying(node, node.state, random() * APPLY_DELAY_MS_MAX)
+      return 'slow applying'
+    }
     // What the node has applied so far now survives a crash.
     node.state.durable = node.state.applied.index
     return 'checkpoint'
@@ -148,6 +168,7 @@ export class RaftSimulation {
     if (this.#faulty.get(node) === 'dead') await node.start()
     else node.process.resume()
     this.#faulty.delete(node)
+    void this.#freshReads.read(node)
     void this.#read(node)
   }
 
@@ -191,11 +212,13 @@ export class RaftSimulation {
       })
       if (different) this.#findings.push(`node ${nodeId} differs at ${different.index}`)
     }
+    this.#freshReads.noteAcknowledged(this.#acknowledged.at(-1)?.index ?? 0)
   }
 
   /** Ends all faults. Every acknowledged command must then be on every node exactly once, and new ones must commit. */
   async #heal(): Promise<void> {
     const { cluster } = this
+    this.#endSlowApplying?.()
     cluster.network.heal()
     cluster.network.options = { ...cluster.network.options, dropRate: 0 }
     for (const node of this.#faulty.keys()) await this.#revive(node)

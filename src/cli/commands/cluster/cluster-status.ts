@@ -227,10 +227,21 @@ function isBehind(member: Api.Member): boolean {
   return member.can_store === false && !isSilent(member)
 }
 
+/** Without a leader no node can serve, and a joining node is not expected to. */
+function isNotServing(member: Api.Member): boolean {
+  const isJoining = member.role === 'learner' && !isNonVoter(member)
+  return member.can_serve === false && member.can_store === true && !isJoining
+}
+
 function isUnhealthy(member: Api.Member): boolean {
   const { held, history_conflict: conflict, disk_slow: isDiskSlow } = member
   return (
-    isSilent(member) || isBehind(member) || held != null || conflict != null || isDiskSlow === true
+    isSilent(member) ||
+    isBehind(member) ||
+    isNotServing(member) ||
+    held != null ||
+    conflict != null ||
+    isDiskSlow === true
   )
 }
 
@@ -242,6 +253,7 @@ function stateOf(member: Api.Member): string | null {
   if (state === null && conflict != null) return conflictLabels[conflict]
   if (state === null && isSilent(member)) return 'silent'
   if (state === null && held == null && isBehind(member)) return 'not keeping up'
+  if (state === null && held == null && isNotServing(member)) return 'not serving'
   if (state === null && held == null && member.disk_slow) return 'slow disk'
   return held == null ? state : `${state ?? 'joins'} (held: ${held})`
 }

@@ -46,6 +46,7 @@ function nodeInfoOf({ app, raft, leader, health, reports }: Cluster, report: Mem
     heardMs: nodeId === app.cluster.nodeId ? 0 : app.cluster.msSinceHeardFrom(nodeId),
     isReachable: health.reachable.has(nodeId),
     canStore: leader === null ? null : health.storing.has(nodeId),
+    canServe: health.serving.get(nodeId) ?? null,
     connectionError: connectionErrorOf(nodeId, reports, leader?.leaderId),
     linkToLeader: health.links.find(({ from, to }) => from === nodeId && to === raft.leaderId),
     apiUrl: apiUrlOf(app, nodeId),
@@ -241,6 +242,14 @@ const Member = view<NodeInfo>('Member', {
         'Whether it could store a write now: it is reachable, its disk does not hang, and no entry has waited 10 seconds for it. Null when no leader answers.',
     }),
     ({ canStore }) => canStore,
+  ],
+  can_serve: [
+    Type.Boolean({
+      nullable: true,
+      description:
+        'Whether it can answer requests in time, which requires that it applies entries within 10 seconds; null if unknown.',
+    }),
+    ({ canServe }) => canServe,
   ],
 })
 
