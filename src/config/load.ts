@@ -64,6 +64,8 @@ export type Config = {
   readonly diskStallMs: number
   readonly logBytesMax: number
   readonly cacheBytes: number
+  /** null: as much as the machine, the cgroup and the JavaScript heap allow. */
+  readonly memoryBytes: number | null
   readonly bodyBytesMax: number
   readonly connectionsMax: number
   readonly watchersMax: number
@@ -296,6 +298,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     diskStallMs: values['raft.disk_stall'] as number,
     logBytesMax: values['raft.log_bytes_max'] as number,
     cacheBytes: values['store.cache_bytes'] as number,
+    memoryBytes: values.memory_bytes as number | null,
     bodyBytesMax: values['http.body_bytes_max'] as number,
     connectionsMax: values['http.connections_max'] as number,
     watchersMax: values['http.watchers_max'] as number,

@@ -102,6 +102,15 @@ export const optionTable = [
     default: false,
     help: 'Start without data, and wait to be added to an existing cluster',
   },
+  {
+    key: 'memory_bytes',
+    type: 'bytes',
+    default: null,
+    unset: 'the least of the physical memory, the cgroup limit and the JavaScript heap limit',
+    min: 134_217_728,
+    isNew: true,
+    help: "Memory that the node may count on, if it shares its machine with other programs. A quarter of it is the budget for clients' requests, responses, watches and previews. It cannot raise the detected amount",
+  },
   ...signInOptions,
   {
     key: 'log.level',

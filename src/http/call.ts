@@ -12,6 +12,8 @@ import {
 import { clientAddressOf } from './access/client-address.js'
 import type { App } from './app.js'
 import type { Endpoint } from './endpoint.js'
+import { countKeptRows } from './memory/budgeted-reads.js'
+import { RequestMemory } from './memory/request-memory.js'
 import { ClientGone } from './request/body.js'
 import { type Language, languageOf } from './request/language.js'
 import type { Surface } from './surface.js'
@@ -37,6 +39,7 @@ export class Call implements Client {
   /** Set for a retry whose expiry time has passed since the first attempt. */
   acceptsPastExpiry = false
   #language: Language | null = null
+  #memory: RequestMemory | null = null
 
   constructor(
     readonly app: App,
@@ -87,6 +90,26 @@ export class Call implements Client {
     if (this.response.destroyed) onClose()
     else this.response.once('close', onClose)
     return () => this.response.off('close', onClose)
+  }
+
+  /** The request's part of the memory budget. It is created on first use, so small requests have none. */
+  get memory(): RequestMemory {
+    this.#memory ??= new RequestMemory(this)
+    return this.#memory
+  }
+
+  /** Whether the handler may be started again, because it changes nothing and has sent nothing. */
+  get isRepeatable(): boolean {
+    return this.endpoint?.route.method === 'GET' && !this.response.headersSent
+  }
+
+  keepsRows(sample: unknown, count: number): void {
+    countKeptRows(this, sample, count)
+  }
+
+  /** Gives back the request's memory, except for a response that is still being sent. */
+  endHandling(): void {
+    this.#memory?.endHandling()
   }
 
   /** Adds headers to the response, even if it is an error. @param headers a flat name/value list */

@@ -10,6 +10,7 @@ import { send } from './answer/send.js'
 import type { Call } from './call.js'
 import { answerUnderDryRunPrefix } from './dry-run.js'
 import type { RateLimitGate } from './limits/gate.js'
+import { admitRead, repeatWithMemory } from './memory/budgeted-reads.js'
 import type { RouteMetrics } from './metrics.js'
 import { readJson } from './request/body.js'
 import { BodyCheck } from './request/body-check.js'
@@ -103,19 +104,24 @@ export class Endpoint {
       if (fieldLookup) await fieldLookup
       const handle = () =>
         (call.isDryRun ? answerUnderDryRunPrefix : answerOf)(this.route, call, { query, body })
-      let answer: Answer | null
+      const admission = queryStart >= 0 && call.isRepeatable ? admitRead(call) : null
+      if (admission !== null) await admission
+      const { extraHeaders } = call
       try {
-        answer = await handle()
+        sendAnswer(call, await handle())
       } catch (error) {
-        answer = await retryWithPastExpiry(call, error, handle)
+        if (this.route.method !== 'GET')
+          sendAnswer(call, await retryWithPastExpiry(call, error, handle))
+        else
+          await repeatWithMemory(call, error, async () => {
+            call.extraHeaders = extraHeaders
+            sendAnswer(call, await handle())
+          })
       }
-      if (answer === null) return
-      const { warnings } = call.access
-      const addWarnings = call.surface.givesWarnings ? withWarnings : withFieldWarnings
-      send(call, warnings ? addWarnings(answer, warnings) : answer)
     } catch (error) {
       sendFailure(call, error)
     } finally {
+      call.endHandling()
       activities.switchTo(null)
     }
   }
@@ -129,7 +135,7 @@ export class Endpoint {
   /** @returns null if there is nothing to wait for */
   #readBody(call: Call, query: Query): Promise<unknown> | null {
     if (this.#bodyCheck !== null) return this.#readValidBody(call, query, this.#bodyCheck)
-    return this.#safety?.checkUnreadBody(call.request, call.app.options.bodyBytesMax, query) ?? null
+    return this.#safety?.checkUnreadBody(call, query) ?? null
   }
 
   async #readValidBody(
@@ -137,7 +143,7 @@ export class Endpoint {
     query: Query,
     check: Pick<BodyCheck, 'validate'>,
   ): Promise<unknown> {
-    let body = await readJson(call.request, call.app.options.bodyBytesMax)
+    let body = await readJson(call)
     if (body === undefined) {
       if (!this.route.bodyOptional)
         throw new ApiError(400, 'body-missing', 'The request needs a JSON body.')
@@ -147,6 +153,14 @@ export class Endpoint {
     this.#safety?.checkBody(body, query)
     return valid
   }
+}
+
+/** @param answer null if the handler has sent the response itself */
+function sendAnswer(call: Call, answer: Answer | null): void {
+  if (answer === null) return
+  const { warnings } = call.access
+  const addWarnings = call.surface.givesWarnings ? withWarnings : withFieldWarnings
+  send(call, warnings ? addWarnings(answer, warnings) : answer)
 }
 
 /** The route's query schema, including the parameters common to all reads. */

@@ -8,6 +8,7 @@ import { type Call, RoutedRequest } from './call.js'
 import { Connections } from './connections.js'
 import { JoiningName, onlyJoining } from './joining-name.js'
 import { refuseUnparsed, refuseUnrouted } from './malformed-request.js'
+import { closeWithConnection } from './memory/queued-responses.js'
 import type { HttpMetrics } from './metrics.js'
 import type { HttpOptions, HttpTls, ListenAddress } from './options.js'
 import type { ListenDependencies } from './ports.js'
@@ -122,6 +123,7 @@ export class Listener {
     // drops all headers beyond this count.
     server.maxHeadersCount = options.headersMax + 1
     const handle: Handler = (request, response, prepare) => {
+      if (response.socket === null) closeWithConnection(response, request.socket)
       if (this.#joiningName?.forbids(request))
         refuseUnrouted(onlyJoining(), response, this.dependencies.nodeHeaders())
       else this.handler(request, response, prepare)

@@ -68,7 +68,7 @@ export class HttpMetrics {
     })
     this.listsCut = new Counter({
       name: 'http_lists_cut_total',
-      help: 'Lists and backups cut because their client stopped reading.',
+      help: 'Responses cut because their client stopped reading.',
       registers,
     })
     this.lastBackupSentTime = new Gauge({

@@ -16,6 +16,8 @@ export type Answer = {
   readonly status: number
   /** JSON text; null = no body. */
   readonly body: string | null
+  /** The encoded JSON of a large page, which is sent in place of `body`. It is counted in `call.memory`. */
+  readonly parts?: Uint8Array[]
   /** Extra headers, as a flat name/value list. */
   readonly headers?: readonly string[]
 }

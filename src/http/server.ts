@@ -1,9 +1,11 @@
 // The HTTP server. Listens immediately, holds requests while the node starts, then serves them.
+
 import type { AddressInfo } from 'node:net'
 import { App } from './app.js'
 import { createDispatcher } from './dispatcher.js'
 import { Limits } from './limits/limits.js'
 import { Listener } from './listener.js'
+import { registerMemoryMetrics } from './memory/memory-metrics.js'
 import { HttpMetrics } from './metrics.js'
 import { operationsSurface } from './operations/surface.js'
 import type { HttpOptions } from './options.js'
@@ -71,6 +73,7 @@ export function createHttpServer(
       const parts = { metrics, connections: listener }
       const startedApp = new App(options, listenDependencies, dependencies, parts)
       app = startedApp
+      registerMemoryMetrics(registry, dependencies.service.memory)
       unsubscribe = startedApp.raft.onStatus(status => {
         startedApp.leaderHeaderValue = String(status.leaderId)
       })

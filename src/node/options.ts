@@ -70,7 +70,7 @@ export function serviceOptions(config: Config): ServiceOptions {
       lockAfter: config.lockAfterFailures,
       lockMs: config.lockMs,
     },
-    memoryBudgetBytes: memoryBudgetBytes(null),
+    memoryBudgetBytes: memoryBudgetBytes(config.memoryBytes),
     watchersMax: config.watchersMax,
   }
 }

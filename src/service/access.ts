@@ -42,6 +42,8 @@ export type Client = {
   readonly userAgent: string | null
   /** Calls the listener when nobody waits for the answer any more. Returns a function that unsubscribes. */
   onGone(listener: (reason: Error) => void): () => void
+  /** Told before work on up to `count` rows like `sample` pauses. @throws ServiceRefused memory-budget-used */
+  keepsRows?(sample: unknown, count: number): void
 }
 
 /** How fresh a read must be. */

@@ -114,6 +114,7 @@ export {
   otherFamilyNetworksOf,
 } from './addresses/other-family.js'
 export { allPages } from './all-pages.js'
+export { approximateBytes } from './approximate-bytes.js'
 export { correctAddresses } from './cluster/addition.js'
 export { type Attention, attentionCodes, attentionSeverities } from './cluster/attention.js'
 export { memberChangeBlockedReason, NO_THIRD_NODE } from './cluster/blockers.js'

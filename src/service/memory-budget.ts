@@ -15,10 +15,15 @@ const SMALL_SHARE = 1 / 8
  * budget, which suits many clients behind one token or proxy, and each further caller still finds some room.
  */
 const HELD_PER_FREE_BYTE = 3
-/** The budget counts as scarce for this long after a reservation has not fitted. */
-const SCARCE_MS = 5000
-/** Each release looks at every waiter, so their number is limited. */
-const WAITERS_MAX = 2000
+/** Memory is scarce while somebody has waited this long, and for `SCARCE_AFTER_REFUSAL_MS` after a refusal. */
+const SCARCE_AFTER_WAIT_MS = 1000
+const SCARCE_AFTER_REFUSAL_MS = 5000
+/** While memory is scarce, a client that holds a large reservation is disconnected after stalling for this long. */
+const SCARCE_STALL_MS = 5000
+const STALL_CHECK_MS = 1000
+/** A waiting request holds its socket's buffers, so the number of waiters follows the size of the budget. */
+const BUDGET_BYTES_PER_WAITER = 512 << 10
+const WAITERS_MIN = 64
 
 /** A part of the budget, with the bytes that each caller holds in it. */
 class Pool {
@@ -56,6 +61,11 @@ export type MemoryReservation = {
    * @throws ServiceRefused memory-budget-used; the reason why the client is gone
    */
   waitToResize(bytes: number, client: Pick<Client, 'onGone'>, waitMs?: number): Promise<void>
+  /**
+   * Calls `onStall` after `stallMs`, or sooner if this reservation is large and others lack memory.
+   * @returns a function that cancels, to be called when the client makes progress
+   */
+  afterStall(stallMs: number, onStall: () => void): () => void
   /** The same as a size of zero, so it may be called repeatedly. */
   release(): void
 }
@@ -65,10 +75,10 @@ export class MemoryBudget {
   refusalCount = 0
   readonly #small: Pool
   readonly #large: Pool
-  /** Each waiter tries to take its bytes when it is called. The oldest comes first. */
-  readonly #waiters = new Set<() => void>()
+  /** Each waiter tries to take its bytes when it is called. The oldest comes first; the value is its arrival time. */
+  readonly #waiters = new Map<() => void, number>()
   #isWakeScheduled = false
-  #lastShortageMs = Number.NEGATIVE_INFINITY
+  #lastRefusalMs = Number.NEGATIVE_INFINITY
 
   /** @param waitMs how long a reservation waits for room, unless it sets its own time */
   constructor(
@@ -82,11 +92,6 @@ export class MemoryBudget {
 
   get usedBytes(): number {
     return this.#small.usedBytes + this.#large.usedBytes
-  }
-
-  /** Whether somebody has recently lacked memory. Stalled clients are then disconnected sooner. */
-  get isScarce(): boolean {
-    return this.#waiters.size > 0 || this.clock.monotonicMs() - this.#lastShortageMs < SCARCE_MS
   }
 
   /** Returns a reservation of zero bytes. @param owner identifies the caller, whose share is limited */
@@ -108,8 +113,7 @@ export class MemoryBudget {
     }
     const tryResize = (bytes: number): boolean => {
       const target = poolWithRoom(bytes)
-      if (target === undefined) this.#lastShortageMs = this.clock.monotonicMs()
-      else moveTo(target, bytes)
+      if (target !== undefined) moveTo(target, bytes)
       return target !== undefined
     }
     return {
@@ -121,6 +125,8 @@ export class MemoryBudget {
       waitToResize: async (bytes, client, waitMs = this.waitMs) => {
         if (!tryResize(bytes)) await this.#waitUntil(() => tryResize(bytes), client, waitMs)
       },
+      afterStall: (stallMs, onStall) =>
+        this.#afterStall(stallMs, () => held > 0 && pool === this.#large, onStall),
       release: () => moveTo(pool, 0),
     }
   }
@@ -128,7 +134,33 @@ export class MemoryBudget {
   /** Counts a refusal, and returns the error for it. */
   refuse(): ServiceRefused {
     this.refusalCount++
+    this.#lastRefusalMs = this.clock.monotonicMs()
     return new ServiceRefused({ code: 'memory-budget-used' })
+  }
+
+  #isScarce(): boolean {
+    const nowMs = this.clock.monotonicMs()
+    const [oldestWaiterMs = nowMs] = this.#waiters.values()
+    const hasLongWait = nowMs - oldestWaiterMs >= SCARCE_AFTER_WAIT_MS
+    return hasLongWait || nowMs - this.#lastRefusalMs < SCARCE_AFTER_REFUSAL_MS
+  }
+
+  #afterStall(stallMs: number, isLarge: () => boolean, onStall: () => void): () => void {
+    const cancel = (): void => {
+      cancelLimit()
+      cancelCheck()
+    }
+    const stall = (): void => {
+      cancel()
+      onStall()
+    }
+    const check = (): void => {
+      if (isLarge() && this.#isScarce()) stall()
+      else cancelCheck = this.clock.after(STALL_CHECK_MS, check)
+    }
+    const cancelLimit = this.clock.after(stallMs, stall)
+    let cancelCheck = this.clock.after(SCARCE_STALL_MS, check)
+    return cancel
   }
 
   async #waitUntil(
@@ -136,7 +168,8 @@ export class MemoryBudget {
     client: Pick<Client, 'onGone'>,
     waitMs: number,
   ): Promise<void> {
-    if (this.#waiters.size >= WAITERS_MAX) throw this.refuse()
+    const waitersMax = Math.max(WAITERS_MIN, this.bytesMax / BUDGET_BYTES_PER_WAITER)
+    if (this.#waiters.size >= waitersMax) throw this.refuse()
     const { promise, resolve, reject } = deferred<void>()
     const waiter = (): void => {
       if (!tryToTake()) return
@@ -146,7 +179,7 @@ export class MemoryBudget {
     const giveUp = (makeError: () => Error): void => {
       if (this.#waiters.delete(waiter)) reject(makeError())
     }
-    this.#waiters.add(waiter)
+    this.#waiters.set(waiter, this.clock.monotonicMs())
     const cancelTimer = this.clock.after(waitMs, () => giveUp(() => this.refuse()))
     const unsubscribe = client.onGone(reason => giveUp(() => reason))
     try {
@@ -163,7 +196,7 @@ export class MemoryBudget {
     this.#isWakeScheduled = true
     setImmediate(() => {
       this.#isWakeScheduled = false
-      for (const waiter of this.#waiters) waiter()
+      for (const waiter of this.#waiters.keys()) waiter()
     })
   }
 }

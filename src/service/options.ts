@@ -36,7 +36,7 @@ export const defaultServiceOptions: ServiceOptions = {
   accessTtlSeconds: ACCESS_TTL_SECONDS,
   startupLeaderWaitMs: 5_000,
   memoryBudgetBytes: 256 << 20,
-  memoryWaitMs: 5_000,
+  memoryWaitMs: 10_000,
   watchersMax: 1000,
   watchHeartbeatMs: 15_000,
   watchStallMs: 30_000,

@@ -40,7 +40,7 @@ export class TimeSlicer {
 /**
  * Calls `visit` for each item, and yields to the event loop between time slices, so the state may change in between.
  * @param itemsPerCheck lower it if a single item can take much longer than 50 µs
- * @throws the error from `onGone` if the client disconnects
+ * @throws the error from `onGone` if the client disconnects; ServiceRefused memory-budget-used
  */
 export async function visitInSlices<T>(
   access: Access,
@@ -57,7 +57,11 @@ export async function visitInSlices<T>(
       visit(item)
       visited += 1
       const pause = visited % itemsPerCheck === 0 ? slicer.pauseIfDue() : null
-      if (pause !== null) await pause
+      if (pause === null) continue
+      // The pause is marked as handled, because nobody awaits it if the client lacks memory.
+      pause.catch(() => undefined)
+      access.client.keepsRows?.(item, Array.isArray(items) ? items.length : visited)
+      await pause
     }
   } finally {
     unsubscribe()

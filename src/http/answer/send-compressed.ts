@@ -3,12 +3,14 @@ import { promisify } from 'node:util'
 import { brotliCompress, constants } from 'node:zlib'
 import type { Call } from '../call.js'
 import type { Answer } from '../route.js'
-import { sendText } from './send.js'
+import { sendParts } from './send.js'
 
 const compress = promisify(brotliCompress)
 /** At this quality a megabyte of JSON takes a few milliseconds, off the main thread. */
 const params = { [constants.BROTLI_PARAM_QUALITY]: 4 }
 const COMPRESS_CHARS_MIN = 10_000
+/** The encoder's window and tables grow with the input, up to about this size. */
+const ENCODER_BYTES_MAX = 16 << 20
 
 /** Compresses the body unless it is small or the client lacks Brotli. @returns null if the response has been sent */
 export async function sendCompressed(
@@ -19,13 +21,11 @@ export async function sendCompressed(
   const headers = [...extraHeaders, 'Vary', 'Accept-Encoding']
   const type = 'application/json; charset=utf-8'
   const acceptsBrotli = /\bbr\b/.test(call.header('accept-encoding') ?? '')
-  if (acceptsBrotli && body.length >= COMPRESS_CHARS_MIN)
-    sendText(call, 200, await compress(body, { params }), type, [
-      ...headers,
-      'Content-Encoding',
-      'br',
-    ])
-  else if (typeof body === 'string') return { status: 200, body, headers }
-  else sendText(call, 200, body, type, headers)
+  const isCompressed = acceptsBrotli && body.length >= COMPRESS_CHARS_MIN
+  if (!isCompressed && typeof body === 'string') return { status: 200, body, headers }
+  const bytes = typeof body === 'string' ? Buffer.from(body) : body
+  if (isCompressed) headers.push('Content-Encoding', 'br')
+  call.memory.need(bytes.length + (isCompressed ? Math.min(ENCODER_BYTES_MAX, bytes.length) : 0))
+  sendParts(call, 200, [isCompressed ? await compress(bytes, { params }) : bytes], type, headers)
   return null
 }

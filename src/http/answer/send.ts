@@ -1,17 +1,26 @@
 // Writes a complete response: the common headers, then the route's own, then the body.
 import type { Call } from '../call.js'
 import type { Answer } from '../route.js'
+import { holdUntilRead, totalBytes, writeParts } from './backpressure.js'
 import { prefixHeaderUrls } from './public-path.js'
 
 const JSON_TYPE = 'application/json; charset=utf-8'
+/** A longer text needs room in the memory budget, and is written as the client reads it. */
+const WRITTEN_AT_ONCE_BYTES_MAX = 128 << 10
+/** A response of this size costs less than its connection, so it is not counted even if it stays unread. */
+const UNCOUNTED_BYTES_MAX = 4 << 10
 
-export function send(call: Call, answer: Answer): void {
-  sendText(call, answer.status, answer.body, JSON_TYPE, answer.headers)
+/** @throws NeedsMemory */
+export function send(call: Call, { status, body, parts, headers }: Answer): void {
+  if (parts === undefined) sendText(call, status, body, JSON_TYPE, headers)
+  else sendParts(call, status, parts, JSON_TYPE, headers)
 }
 
 /**
- * @param body null = no body and no Content-Type
+ * @param body null = no body and no Content-Type. A Buffer must be one that requests share, such as a cached file,
+ * because it is not counted in the memory budget.
  * @param fixedHeaders the headers that never change; HTML pages have their own
+ * @throws NeedsMemory
  */
 export function sendText(
   call: Call,
@@ -23,19 +32,51 @@ export function sendText(
 ): void {
   const { response } = call
   if (response.headersSent || response.destroyed) return
-  const allHeaders = commonHeaders(
-    call,
-    fixedHeaders,
-    headers?.includes('Cache-Control') ? null : 'no-cache',
-  )
-  // `prefixHeaderUrls` puts the public path prefix in front of the URLs in Location and Link.
-  if (headers !== undefined) allHeaders.push(...prefixHeaderUrls(headers, call.app.publicPath))
-  if (body !== null)
-    allHeaders.push('Content-Type', type, 'Content-Length', String(Buffer.byteLength(body)))
+  const bytes = body === null ? 0 : Buffer.byteLength(body)
+  const isText = typeof body === 'string'
+  if (isText && bytes > WRITTEN_AT_ONCE_BYTES_MAX) {
+    if (status === 200) call.memory.need(bytes)
+    sendParts(call, status, [Buffer.from(body)], type, headers, fixedHeaders)
+    return
+  }
+  const allHeaders = headersOf(call, headers, fixedHeaders)
+  if (body !== null) allHeaders.push('Content-Type', type, 'Content-Length', String(bytes))
   response.writeHead(status, allHeaders)
   if (body === null) response.end()
   else response.end(body)
+  if (isText && bytes > UNCOUNTED_BYTES_MAX) holdUntilRead(call)
   recordResponseMetrics(call, status)
+}
+
+/** Like `sendText`, for a body whose memory is already reserved. @param parts is emptied as they are sent */
+export function sendParts(
+  call: Call,
+  status: number,
+  parts: Uint8Array[],
+  type: string,
+  headers: readonly string[] | undefined,
+  fixedHeaders: readonly string[] = call.app.fixedHeaders,
+): void {
+  const { response } = call
+  if (response.headersSent || response.destroyed) return
+  const allHeaders = headersOf(call, headers, fixedHeaders)
+  allHeaders.push('Content-Type', type, 'Content-Length', String(totalBytes(parts)))
+  response.writeHead(status, allHeaders)
+  if (call.request.method === 'HEAD') response.end()
+  else writeParts(call, parts).catch(() => response.destroy())
+  recordResponseMetrics(call, status)
+}
+
+function headersOf(
+  call: Call,
+  own: readonly string[] | undefined,
+  fixedHeaders: readonly string[],
+): string[] {
+  const cacheControl = own?.includes('Cache-Control') ? null : 'no-cache'
+  const headers = commonHeaders(call, fixedHeaders, cacheControl)
+  // `prefixHeaderUrls` puts the public path prefix in front of the URLs in Location and Link.
+  if (own !== undefined) headers.push(...prefixHeaderUrls(own, call.app.publicPath))
+  return headers
 }
 
 /** Headers common to all responses, as a flat name/value list. @param cacheControl null if the caller sets it itself */

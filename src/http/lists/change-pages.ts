@@ -4,8 +4,12 @@ import type { ChangePosition, ChangeQuery } from '../../service/index.js'
 import type { Call } from '../call.js'
 import { withSignal } from '../call-signal.js'
 import { changeId } from '../history/change-id.js'
+import { counted } from '../memory/budgeted-reads.js'
 import { KeyCursors } from './key-cursors.js'
 import type { PagingQuery } from './lists.js'
+
+/** A long page is read in several searches, so that its changes are never all in memory. */
+const ROWS_PER_SEARCH = 256
 
 export type RenderedChange = { readonly position: ChangePosition; readonly json: string }
 
@@ -63,15 +67,17 @@ export async function findShownChanges(
   render: (change: Change) => string | null,
 ): Promise<RenderedChange[]> {
   const shown: RenderedChange[] = []
-  for (let query = search; ; ) {
+  const limit = Math.min(search.limit, ROWS_PER_SEARCH)
+  for (let query = { ...search, limit }; ; ) {
     const { rows } = await withSignal(call, signal => call.view.searchIndex.changes(query, signal))
     for (const row of rows) {
       const json = render(row)
-      if (json !== null) shown.push({ position: row, json })
+      if (json !== null)
+        shown.push({ position: { revision: row.revision, n: row.n }, json: counted(call, json) })
       if (shown.length === search.limit) return shown
     }
     const last = rows.at(-1)
-    if (last === undefined || rows.length < search.limit) return shown
-    query = { ...search, olderThan: { revision: last.revision, n: last.n } }
+    if (last === undefined || rows.length < limit) return shown
+    query = { ...search, limit, olderThan: { revision: last.revision, n: last.n } }
   }
 }

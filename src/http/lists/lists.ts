@@ -3,17 +3,21 @@
 import { setImmediate } from 'node:timers/promises'
 import { Type } from '@sinclair/typebox'
 import type { CountedSlice } from '../../service/index.js'
-import { visitInSlices } from '../../service/index.js'
 import { ApiError, invalidValueError } from '../answer/api-error.js'
-import { writeWithBackpressure } from '../answer/backpressure.js'
+import { holdUntilRead, writeWithBackpressure } from '../answer/backpressure.js'
 import { commonHeaders, recordResponseMetrics } from '../answer/send.js'
 import type { Call } from '../call.js'
 import type { Answer } from '../route.js'
+import { LargePage } from './large-page.js'
 import { readAhead } from './read-ahead.js'
 
 /** An unpaginated list with more items than this is read with `scan`, usually in a worker thread, and streamed. */
 const SHORT_LIST_MAX = 200
 const ITEMS_PER_SLICE = 100
+/** Reserved for a stream before its first rows are read. */
+const STREAM_BYTES_MIN = 2 << 20
+/** A stream holds one chunk as text and as bytes, and the next one as rows and as text. */
+const COPIES_OF_CHUNK = 4
 
 export function pageParameters(limitMax: number) {
   return {
@@ -33,7 +37,7 @@ export function pageParameters(limitMax: number) {
   }
 }
 
-type PageSource<T> = {
+export type PageSource<T> = {
   /** Synchronous, in id order. */
   page(page: { afterId: number; limit: number }): readonly T[]
   idOf(item: T): number
@@ -90,6 +94,8 @@ export async function answerList<T>(
   query: PagingQuery,
   source: ListSource<T>,
 ): Promise<Answer | null> {
+  if (isLargePage(query))
+    return largePageAnswer(call, query, readLargePage(call, query, source, false), '[', ']')
   if (query.limit !== undefined || query.cursor !== undefined)
     return pageAnswer(call, query, source, body => `[${body}]`)
   const firstItems = source.page({ afterId: 0, limit: SHORT_LIST_MAX + 1 })
@@ -108,18 +114,41 @@ export async function answerSlowList<T>(
   query: PagingQuery,
   source: ListSource<T>,
 ): Promise<Answer | null> {
-  const request = pageRequestOf(call, query)
-  const isPage = query.limit !== undefined || query.cursor !== undefined
-  if (!isPage || request.limit <= SHORT_LIST_MAX) return answerList(call, query, source)
-  const rendered: { id: number; json: string | null }[] = []
-  await visitInSlices(call.access, source.page(request), item => {
-    rendered.push({ id: source.idOf(item), json: source.render(item) })
-  })
-  return answerPage(
-    call,
-    query,
-    inMemoryList(rendered, ({ json }) => json),
-  )
+  if (!isLargePage(query)) return answerList(call, query, source)
+  const page = readLargePage(call, query, source, true)
+  await page.renderInSlices()
+  return largePageAnswer(call, query, page, '[', ']')
+}
+
+type LargePageQuery = PagingQuery & { readonly limit: number }
+
+function isLargePage(query: PagingQuery): query is LargePageQuery {
+  return query.limit !== undefined && query.limit > SHORT_LIST_MAX
+}
+
+function readLargePage<T>(
+  call: Call,
+  query: LargePageQuery,
+  source: PageSource<T>,
+  defersRendering: boolean,
+): LargePage<T> {
+  const page = new LargePage(call, source, items => commaSeparatedJson(items, source))
+  page.read(pageRequestOf(call, query).afterId, query.limit, defersRendering)
+  return page
+}
+
+function largePageAnswer<T>(
+  call: Call,
+  { limit }: LargePageQuery,
+  page: LargePage<T>,
+  head: string,
+  tail: string,
+  extraHeaders: readonly string[] = [],
+): Answer {
+  const headers = [...extraHeaders]
+  if (page.nextAfterId !== null)
+    headers.push(...nextPageHeaders(call, writeCursor(page.nextAfterId), limit))
+  return { status: 200, body: null, parts: page.parts(head, tail), headers }
 }
 
 /**
@@ -133,6 +162,10 @@ export async function answerInnerList<T>(
   headers: readonly string[],
 ): Promise<Answer | null> {
   const wrap = (body: string) => `${source.head(source.count())}${body}]}`
+  if (isLargePage(query)) {
+    const page = readLargePage(call, query, source, false)
+    return largePageAnswer(call, query, page, source.head(source.count()), ']}', headers)
+  }
   if (query.limit !== undefined || query.cursor !== undefined)
     return pageAnswer(call, query, source, wrap, headers)
   const firstItems = source.page({ afterId: 0, limit: SHORT_LIST_MAX + 1 })
@@ -258,12 +291,13 @@ const JSON_TYPE = 'application/json; charset=utf-8'
  * Streams chunks with backpressure. On failure, drops the connection so a partial response does not look complete.
  * @param type Content-Type
  */
-export function streamResponse(
+export async function streamResponse(
   call: Call,
   chunks: (signal: AbortSignal) => AsyncIterable<string | Uint8Array>,
   headers: readonly string[],
   type = JSON_TYPE,
 ): Promise<void> {
+  call.memory.need(STREAM_BYTES_MIN)
   return withLongListSlot(call, () => sendChunks(call, chunks, headers, type))
 }
 
@@ -299,12 +333,14 @@ async function sendChunks(
   try {
     for await (const chunk of readAhead(chunks(signal), app.options.readAhead, app.clock)) {
       signal.throwIfAborted()
+      call.memory.need(chunk.length * COPIES_OF_CHUNK)
       if (!response.headersSent) startList(call, headers, type)
       if (call.request.method === 'HEAD') break
       await writeWithBackpressure(call, chunk)
       signal.throwIfAborted()
     }
     response.end()
+    holdUntilRead(call)
     recordResponseMetrics(call, 200)
   } catch (error) {
     if (!signal.aborted) throw error

@@ -1,7 +1,8 @@
 // Makes sure that a write never ignores `dry_run` or `if_contents`. Other parameters may be empty, or arrive in a body
 // that the route does not read. Ignoring one of these two would carry out a change that the caller meant to prevent.
-import type { IncomingMessage } from 'node:http'
+
 import { type ApiError, invalidValueError } from '../answer/api-error.js'
+import type { Call } from '../call.js'
 import type { Route } from '../route.js'
 import { checkEncoding, hasBody, readBytes } from './body.js'
 import type { Query } from './query.js'
@@ -59,11 +60,12 @@ export class SafetyParameters {
    * Searches the body of a route that takes none, whatever its Content-Type.
    * @returns null if there is no body to wait for @throws ApiError 400, 413, 415; ClientGone
    */
-  checkUnreadBody(request: IncomingMessage, bytesMax: number, query: Query): Promise<void> | null {
+  checkUnreadBody(call: Call, query: Query): Promise<void> | null {
+    const { request, app } = call
     if (this.route.file || !hasBody(request)) return null
     checkEncoding(request)
     // Removing the zero bytes makes UTF-16, which Windows PowerShell writes, searchable too.
-    return readBytes(request, bytesMax).then(bytes =>
+    return readBytes(call, app.options.bodyBytesMax).then(bytes =>
       this.#checkUnreadText(bytes.toString('latin1').replaceAll('\0', ''), query),
     )
   }

@@ -8,8 +8,8 @@ import type { Call, Upgrade } from '../call.js'
 import { WATCH_CLOSE_GRACE_MS } from './event-stream.js'
 import type { Transport } from './events.js'
 
-/** Sending pauses while more than this is buffered. */
-const UNREAD_BYTES_MAX = 256 * 1024
+/** Sending pauses while more than this is buffered. It is small, because only a paused watcher draws on the memory budget. */
+const UNREAD_BYTES_MAX = 16 * 1024
 /** Close codes: RFC 6455, 7.4.1; 4000–4999 are ours. */
 const GOING_AWAY = 1001
 const INTERNAL_ERROR = 1011

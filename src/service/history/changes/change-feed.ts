@@ -1,14 +1,24 @@
 // Feeds the change stream. Caches the newest changes (the "tail"), read once for all watchers; older ones are read
 // from the store, a page at a time. A position is a revision plus `n`, the change's index within that revision.
 import type { ChangePosition, ChangeRow, StoreView } from '../../../store/index.js'
+import { approximateBytes } from '../../approximate-bytes.js'
 import { isAfter, requireHistoryRetained, WHOLE_REVISION } from './position.js'
 
 /** Cache size. Watchers that are further behind read from the store. */
 const TAIL_ROWS_MAX = 4096
+const TAIL_BYTES_MAX = 8 << 20
+/** A page ends with the change that reaches one of these limits. */
 const PAGE_ROWS = 256
+const PAGE_BYTES = 96 << 10
+/** The store is read in small steps, because the size of a change is known only afterwards. */
+const ROWS_PER_READ = 32
+
+type SizedChange = { readonly change: ChangeRow; readonly bytes: number }
 
 export type FeedPage = {
   readonly changes: readonly ChangeRow[]
+  /** The approximate size of the changes. */
+  readonly bytes: number
   /** Every change up to here has been returned. */
   readonly position: ChangePosition
   /** Whether more changes may follow right away. */
@@ -17,7 +27,8 @@ export type FeedPage = {
 
 export class ChangeFeed {
   /** Every change after `#tailStart`, without gaps. Stale while nobody watches; the first watcher resets it. */
-  #tail: ChangeRow[] = []
+  #tail: SizedChange[] = []
+  #tailBytes = 0
   #tailStart: ChangePosition = { revision: 0, n: 0 }
   #isPullScheduled = false
   readonly #watchers = new Set<() => void>()
@@ -45,20 +56,34 @@ export class ChangeFeed {
 
   /** The next page of changes after a position. @throws ServiceRefused if that history was pruned; DamagedHistoryError */
   pageAfter(position: ChangePosition): FeedPage {
-    if (isAfter(this.#tailStart, position)) return this.#fromStore(position)
+    if (isAfter(this.#tailStart, position)) {
+      requireHistoryRetained(this.store, position)
+      return pageOf(this.#readPage(position), position)
+    }
     const first = this.#firstAfter(position)
     return pageOf(this.#tail.slice(first, first + PAGE_ROWS), position)
   }
 
   #resetTail(): void {
     this.#tail = []
+    this.#tailBytes = 0
     // The position after the last change of the newest revision.
     this.#tailStart = { revision: this.store.appliedIndex(), n: WHOLE_REVISION }
   }
 
-  #fromStore(position: ChangePosition): FeedPage {
-    requireHistoryRetained(this.store, position)
-    return pageOf(this.store.reads.changesAfter(position, PAGE_ROWS), position)
+  /** Reads until a page is full, or the history ends. */
+  #readPage(position: ChangePosition): SizedChange[] {
+    const rows: SizedChange[] = []
+    let bytes = 0
+    for (;;) {
+      const changes = this.store.reads.changesAfter(rows.at(-1)?.change ?? position, ROWS_PER_READ)
+      for (const change of changes) {
+        const row = { change, bytes: approximateBytes(change) }
+        bytes += row.bytes
+        if (isFull(rows.push(row), bytes)) return rows
+      }
+      if (changes.length < ROWS_PER_READ) return rows
+    }
   }
 
   /** Index in the tail of the first row after the position (binary search). */
@@ -68,7 +93,7 @@ export class ChangeFeed {
     while (low < high) {
       const middle = (low + high) >>> 1
       const row = this.#tail[middle]
-      if (row !== undefined && isAfter(row, position)) high = middle
+      if (row !== undefined && isAfter(row.change, position)) high = middle
       else low = middle + 1
     }
     return low
@@ -92,20 +117,40 @@ export class ChangeFeed {
 
   #pull(): void {
     if (this.#watchers.size === 0) return
-    const end = this.#tail.at(-1) ?? this.#tailStart
-    const rows = this.store.reads.changesAfter(end, PAGE_ROWS)
+    const end = this.#tail.at(-1)?.change ?? this.#tailStart
+    const rows = this.#readPage(end)
+    const { bytes, more } = pageOf(rows, end)
     this.#tail.push(...rows)
-    const surplus = this.#tail.length - TAIL_ROWS_MAX
-    if (surplus > 0) {
-      this.#tailStart = this.#tail[surplus - 1] ?? this.#tailStart
-      this.#tail.splice(0, surplus)
-    }
-    if (rows.length === PAGE_ROWS) this.#pullSoon()
+    this.#tailBytes += bytes
+    this.#trimTail()
+    if (more) this.#pullSoon()
     if (rows.length > 0) for (const wake of this.#watchers) wake()
+  }
+
+  #trimTail(): void {
+    let surplus = 0
+    for (const { change, bytes } of this.#tail) {
+      if (this.#tail.length - surplus <= TAIL_ROWS_MAX && this.#tailBytes <= TAIL_BYTES_MAX) break
+      this.#tailStart = change
+      this.#tailBytes -= bytes
+      surplus++
+    }
+    this.#tail.splice(0, surplus)
   }
 }
 
-function pageOf(changes: readonly ChangeRow[], from: ChangePosition): FeedPage {
+function isFull(rowCount: number, bytes: number): boolean {
+  return rowCount >= PAGE_ROWS || bytes >= PAGE_BYTES
+}
+
+/** Takes as many of the rows as fit on a page. */
+function pageOf(rows: readonly SizedChange[], from: ChangePosition): FeedPage {
+  const changes: ChangeRow[] = []
+  let bytes = 0
+  for (const row of rows) {
+    bytes += row.bytes
+    if (isFull(changes.push(row.change), bytes)) break
+  }
   const { revision, n } = changes.at(-1) ?? from
-  return { changes, position: { revision, n }, more: changes.length === PAGE_ROWS }
+  return { changes, bytes, position: { revision, n }, more: isFull(changes.length, bytes) }
 }

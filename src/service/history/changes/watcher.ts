@@ -2,6 +2,7 @@
 import { DamagedHistoryError } from '../../../ledger/index.js'
 import type { ChangePosition, ChangeRow } from '../../../store/index.js'
 import type { Access } from '../../access.js'
+import type { MemoryReservation } from '../../memory-budget.js'
 import { ServiceRefused } from '../../refusals.js'
 import type { ChangeFeed } from './change-feed.js'
 import { changeSeenBy } from './readers.js'
@@ -29,6 +30,12 @@ export type WatchEnd =
   | { readonly code: LostAccess | 'closing' | 'history-damaged' | 'internal' }
   | { readonly code: 'history-pruned'; readonly oldestRevision: number }
 
+/** A page that waits in the send buffer exists as events, as one text and in its encoded form. */
+const COPIES_OF_PAGE = 3
+/** A page of this size is sent even if the memory budget is used up, so that live watchers are not delayed. */
+const ALWAYS_SENT_BYTES_MAX = 8 << 10
+const MEMORY_RETRY_MS = 250
+
 export class Watcher {
   #position: ChangePosition
   /** Waiting for the send buffer to drain. */
@@ -37,6 +44,9 @@ export class Watcher {
   /** A member who has no grant yet may wait for one. */
   #hadGrant = false
   #cancelTimer: () => void = () => undefined
+  /** Set while the next page waits for room in the memory budget. */
+  #cancelMemoryWait: (() => void) | null = null
+  readonly #memory: MemoryReservation
   readonly #unsubscribe: () => void
 
   constructor(
@@ -46,6 +56,7 @@ export class Watcher {
     readonly sink: WatchSink,
   ) {
     this.#position = position
+    this.#memory = access.openReservation()
     this.#unsubscribe = feed.subscribe(() => this.#pump())
     this.#scheduleHeartbeat()
     this.#pump()
@@ -56,6 +67,8 @@ export class Watcher {
     if (this.#ended) return
     this.#ended = true
     this.#cancelTimer()
+    this.#cancelMemoryWait?.()
+    this.#memory.release()
     this.#unsubscribe()
     this.sink.onStop()
   }
@@ -67,13 +80,23 @@ export class Watcher {
   }
 
   #pump(): void {
-    if (this.#ended || this.#blocked || !this.#checkAuthorized()) return
+    const isWaiting = this.#blocked || this.#cancelMemoryWait !== null
+    if (this.#ended || isWaiting || !this.#checkAuthorized()) return
     try {
       const page = this.feed.pageAfter(this.#position)
+      const bytes = page.bytes * COPIES_OF_PAGE
+      if (page.bytes > ALWAYS_SENT_BYTES_MAX && !this.#memory.tryResize(bytes)) {
+        this.#waitForMemory(bytes)
+        return
+      }
       this.#position = page.position
       const changes = this.#asSeen(page.changes)
-      if (changes.length > 0 && !this.sink.write(changes, () => this.#onDrain())) this.#block()
-      else if (page.more) setImmediate(() => this.#pump())
+      if (changes.length > 0 && !this.sink.write(changes, () => this.#onDrain())) {
+        this.#block(bytes)
+        return
+      }
+      if (this.#memory.bytes > 0) this.#memory.release()
+      if (page.more) setImmediate(() => this.#pump())
     } catch (error) {
       this.stop()
       const end = endFor(error)
@@ -116,11 +139,22 @@ export class Watcher {
     return 'grant-ended'
   }
 
-  #block(): void {
+  /** A watcher is never refused once it has started. It falls behind, and keeps sending heartbeats. */
+  #waitForMemory(bytes: number): void {
+    this.#memory.release()
+    this.#cancelMemoryWait = this.access.service.internal.clock.after(MEMORY_RETRY_MS, () => {
+      this.#cancelMemoryWait = null
+      if (this.#memory.tryResize(bytes)) this.#pump()
+      else this.#waitForMemory(bytes)
+    })
+  }
+
+  #block(bytes: number): void {
     this.#blocked = true
+    this.#memory.resize(bytes)
     this.#cancelTimer()
     const { internal, options } = this.access.service
-    this.#cancelTimer = internal.clock.after(options.watchStallMs, () => {
+    this.#cancelTimer = this.#memory.afterStall(options.watchStallMs, () => {
       this.stop()
       internal.log.info({ position: this.#position }, 'dropped a watcher that stopped reading')
       this.sink.drop()
@@ -130,8 +164,10 @@ export class Watcher {
   #onDrain(): void {
     if (!this.#blocked || this.#ended) return
     this.#blocked = false
+    this.#memory.release()
     this.#scheduleHeartbeat()
-    this.#pump()
+    // A fast client drains within the same turn, and must not keep other requests waiting until it has caught up.
+    setImmediate(() => this.#pump())
   }
 
   #scheduleHeartbeat(): void {

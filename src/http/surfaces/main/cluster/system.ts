@@ -25,6 +25,7 @@ import {
   type RenderedChange,
 } from '../../../lists/change-pages.js'
 import { cursorParameter } from '../../../lists/key-cursors.js'
+import { counted } from '../../../memory/budgeted-reads.js'
 import { dateOrTimeSchema, parsePeriodStartMs } from '../../../request/dates.js'
 import { defineRoute, type Route, type Starting } from '../../../route.js'
 import { listChanges } from '../history/changes.js'
@@ -129,7 +130,8 @@ async function latestActions(call: Call, search: ChangeQuery): Promise<RenderedC
     const headlines = page.actions.map(headlineOf)
     for (const headline of headlines) {
       const json = auditEntry(headline)
-      if (json !== null) entries.push({ position: { revision: headline.revision, n: 0 }, json })
+      const position = { revision: headline.revision, n: 0 }
+      if (json !== null) entries.push({ position, json: counted(call, json) })
     }
     const last = headlines.at(-1)
     const limit = search.limit - entries.length
@@ -149,7 +151,8 @@ async function latestEntries(call: Call, search: ChangeQuery): Promise<RenderedC
     for (const row of rows) {
       if (row.timeMs < (search.fromMs ?? 0)) return entries
       const json = auditEntry(row)
-      if (json !== null) entries.push({ position: row, json })
+      const position = { revision: row.revision, n: row.n }
+      if (json !== null) entries.push({ position, json: counted(call, json) })
       if (entries.length === search.limit) return entries
     }
     const last = rows.at(-1)

@@ -58,7 +58,7 @@ export async function readUpload(
   // Reject up front: receiving gigabytes would take longer than the request timeout.
   if (Number(call.header('content-length')) > bytesMax) throw bodyTooLarge(bytesMax, [])
   // `withUploadTimeout` gives the upload more time than an ordinary request has.
-  const body = await withUploadTimeout(call, () => readBytes(call.request, bytesMax))
+  const body = await withUploadTimeout(call, () => readBytes(call, bytesMax))
   if (!isForm) return uploadOf(call, body, name ?? null, requestOptions)
   const form = await readForm(body, type)
   for (const { name: part } of form)

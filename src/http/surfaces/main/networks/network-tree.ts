@@ -14,6 +14,7 @@ import { sendCompressed } from '../../../answer/send-compressed.js'
 import { view } from '../../../answer/view.js'
 import type { Call } from '../../../call.js'
 import { namesOfTag } from '../../../commands/catalogue-entries.js'
+import { counted } from '../../../memory/budgeted-reads.js'
 import { formatId } from '../../../request/ids.js'
 import { type Answer, defineRoute } from '../../../route.js'
 import { vrfsNamed } from '../addresses/lookups.js'
@@ -187,7 +188,7 @@ export const networkTree = defineRoute({
     await visitInSlices(call.access, networksOf(reads, vrfs), ([vrf, network]) => {
       const figures = reads.figures(network.id) ?? noUsage
       const json = NetworkInTree.toJson(network, { reads, vrf: vrf.name, figures })
-      parts.push(Buffer.from(parts.length > 1 ? `,${json}` : json))
+      parts.push(Buffer.from(counted(call, parts.length > 1 ? `,${json}` : json)))
     })
     return sendCompressed(call, Buffer.concat([...parts, Buffer.from(']')]))
   },
@@ -226,7 +227,8 @@ async function answerPart(
     const figures = reads.figures(network.id) ?? noUsage
     const children = childrenOf(reads, network)
     const hasOutline = query.outline === true && (isSearch || selected.has(network.id))
-    rendered.push(NetworkInTree.toJson(network, { reads, vrf, figures, children, hasOutline }))
+    const json = NetworkInTree.toJson(network, { reads, vrf, figures, children, hasOutline })
+    rendered.push(counted(call, json))
   })
   const headers = isSearch ? ['X-Total-Count', String(matches.length), ...page.headers] : []
   return sendCompressed(call, `[${rendered.join(',')}]`, headers)

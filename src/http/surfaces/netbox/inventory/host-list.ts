@@ -10,6 +10,7 @@ import { ApiError } from '../../../answer/api-error.js'
 import type { App } from '../../../app.js'
 import { withSignal } from '../../../call-signal.js'
 import { withLongListSlot } from '../../../lists/lists.js'
+import { counted } from '../../../memory/budgeted-reads.js'
 import type { Answer } from '../../../route.js'
 import { hostTerms, searchAddresses } from '../addresses/address-search.js'
 import { matcherOf, parseFilters, type ResponseObject } from '../common-fields.js'
@@ -116,7 +117,8 @@ export async function answerHostPage(
     const otherId = otherIds[from + index]
     const whole = otherId ? withOtherAddress(host, otherId, context.reads) : host
     if (whole.other && selection.excludes(whole.other)) return
-    for (const shown of present(whole)) results.push(breakTemplates(JSON.stringify(shown)))
+    for (const shown of present(whole))
+      results.push(counted(context.call, breakTemplates(JSON.stringify(shown))))
   })
   const link = (to: number, after: string | null) =>
     linkTo({ query, context }, { offset: to, after, start: null })
@@ -150,6 +152,9 @@ async function keptIds(
   return found
 }
 
+/** The memory that a host's name and candidates take while the list is made. */
+const BYTES_PER_HOST = 400
+
 type Candidate = Namesake & {
   readonly isMatch: boolean
   readonly isSixMatch: boolean
@@ -171,6 +176,7 @@ async function findIds(
     (await searchAddresses(context, { groups: await hostTerms(filters, context), order: 'id' }))
   await visitHosts(context, indexHits, host => {
     if (selection.matches(host)) byName.set(host.name, { fullName: host.fullName, candidates: [] })
+    context.call.memory.need(byName.size * BYTES_PER_HOST)
     if (byName.size > HOSTS_MAX)
       throw new ApiError(400, 'invalid', `There are more than ${HOSTS_MAX} hosts: add a filter.`)
   })

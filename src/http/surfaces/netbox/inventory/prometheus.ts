@@ -14,10 +14,11 @@ import {
   type Namesake,
 } from '../../../../ledger/index.js'
 import { valueAt } from '../../../../lib/index.js'
-import { visitInSlices, withInheritedTags } from '../../../../service/index.js'
+import { approximateBytes, visitInSlices, withInheritedTags } from '../../../../service/index.js'
 import { hostNameRuleOf } from '../../../access/host-name-rule.js'
 import { ApiError } from '../../../answer/api-error.js'
 import { entryNamed } from '../../../commands/catalogue-entries.js'
+import { counted } from '../../../memory/budgeted-reads.js'
 import type { Route } from '../../../route.js'
 import { candidateAddresses } from '../addresses/address-pages.js'
 import { addressTerms, requestedLabels, searchAddresses } from '../addresses/address-search.js'
@@ -77,6 +78,7 @@ export const prometheusRoutes: readonly Route[] = [
             'invalid',
             `There are more than ${TARGETS_MAX} targets: add a filter.`,
           )
+        call.memory.add(approximateBytes(allocation))
         listed.push(allocation)
       })
       const impostors = await findImpostors(listed, context)
@@ -90,7 +92,7 @@ export const prometheusRoutes: readonly Route[] = [
           target.targets = [family === 6 ? `[${ip}]` : ip]
           target.labels[`${LABEL_PREFIX}full_name`] = ip
         }
-        targets.push(JSON.stringify(target))
+        targets.push(counted(call, JSON.stringify(target)))
       })
       return { status: 200, body: `[${targets}]` }
     },

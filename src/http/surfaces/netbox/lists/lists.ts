@@ -1,7 +1,12 @@
 // Filters, sorts and pages a list, and builds its `next` and `previous` links.
 // A `kind` is a NetBox object type. `StoredObject` is one of its objects as stored, and `ResponseObject` is one as sent in a response.
 
-import { sortInSlices, upToLimit, visitInSlices } from '../../../../service/index.js'
+import {
+  approximateBytes,
+  sortInSlices,
+  upToLimit,
+  visitInSlices,
+} from '../../../../service/index.js'
 import { pathAndParameters } from '../../../lists/lists.js'
 import { TopK } from '../../../lists/top-k.js'
 import type { Answer } from '../../../route.js'
@@ -169,7 +174,10 @@ async function scanForPage(
     const isPageFull = isSorted && lowest.count >= count
     if (total <= dropped || isPageFull) return
     const position = order.positionOf(item)
-    if (after === null || order.compare(position, after) > 0) lowest.add({ item, position })
+    if (after !== null && order.compare(position, after) <= 0) return
+    // A sorted page at a high offset keeps all the rows before it.
+    if (lowest.count < lowest.limit) call.memory.add(approximateBytes(item))
+    lowest.add({ item, position })
   })
   const rows = await sortInSlices(call.access, lowest.kept, compare)
   return { items: rows.slice(skip - dropped).map(({ item }) => item), total: knownTotal ?? total }
