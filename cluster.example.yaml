@@ -37,6 +37,11 @@ nodes:
 # Start without data, and wait to be added to an existing cluster.
 join: false
 
+# Memory that the node may count on, if it shares its machine with other programs. A quarter of it is the budget for
+# clients' requests, responses, watches and previews. It cannot raise the detected amount. Default: the least of the
+# physical memory, the cgroup limit and the JavaScript heap limit.
+# memory_bytes: 1GiB
+
 auth:
   # Whether /api/v1 requires authentication: required or open. You must set this option if the node listens on an
   # address other than loopback. Default: open on loopback.

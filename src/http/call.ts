@@ -12,7 +12,7 @@ import {
 import { clientAddressOf } from './access/client-address.js'
 import type { App } from './app.js'
 import type { Endpoint } from './endpoint.js'
-import { countKeptRows } from './memory/budgeted-reads.js'
+import { awaitTurn, countKeptRows } from './memory/budgeted-reads.js'
 import { RequestMemory } from './memory/request-memory.js'
 import { ClientGone } from './request/body.js'
 import { type Language, languageOf } from './request/language.js'
@@ -38,6 +38,8 @@ export class Call implements Client {
   inputWithCidrs: { readonly vrf: unknown; readonly body?: unknown } | null = null
   /** Set for a retry whose expiry time has passed since the first attempt. */
   acceptsPastExpiry = false
+  /** Set for a large read until it has had its turn. */
+  needsTurn = false
   #language: Language | null = null
   #memory: RequestMemory | null = null
 
@@ -136,7 +138,8 @@ export class Call implements Client {
 
   /** Waits until this node can serve the requested read level. @throws GatewayError, Refused */
   awaitRead(): Promise<View> {
-    return this.access.read(this.consistency)
+    const read = this.access.read(this.consistency)
+    return this.needsTurn ? read.then(() => awaitTurn(this)) : read
   }
 
   /** A linearizable read, whatever level was asked for. */

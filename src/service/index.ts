@@ -350,5 +350,6 @@ export {
   upToLimit,
   visitInSlices,
 } from './time-slicer.js'
+export { TurnQueue } from './turn-queue.js'
 export type { View } from './view.js'
 export { prepareTagUses } from './visibility/tag-uses.js'

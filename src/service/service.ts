@@ -34,7 +34,7 @@ export class Service {
     this.cluster = internal.cluster
     this.memory = new MemoryBudget(options.memoryBudgetBytes, options.memoryWaitMs, internal.clock)
     this.previews = new PreviewBudget(this.memory, internal.clock)
-    this.watchHub = new WatchHub(internal.store)
+    this.watchHub = new WatchHub(internal.store, internal.clock)
     this.secrets = new Secrets(internal.identity)
     this.identities = identityView(internal.store, internal.identity.keys)
     this.startedMs = internal.clock.monotonicMs()

@@ -1,6 +1,7 @@
 // The rules of the memory budget: who is admitted, who waits, and when a stalled client loses its bytes.
 import { setImmediate } from 'node:timers/promises'
 import { MemoryBudget } from '../../src/service/memory-budget.js'
+import { TurnQueue } from '../../src/service/turn-queue.js'
 import { t } from '../support/tap.js'
 
 const MIB = 1 << 20
@@ -95,4 +96,16 @@ t.test('a stalled client is cut early only if it holds much, and others wait', a
   t.same(stalled, [50 * MIB])
   advance(60)
   t.same(stalled, [50 * MIB, 100_000])
+})
+
+t.test('queued work runs in order, and other work runs between two pieces', async t => {
+  const queue = new TurnQueue({ monotonicMs: () => 0, after: () => () => undefined })
+  const order: string[] = []
+  for (const name of ['first', 'second'])
+    queue.add(() => {
+      order.push(name)
+      void setImmediate().then(() => order.push('other'))
+    })
+  await new Promise<void>(resolve => queue.add(resolve))
+  t.same(order, ['first', 'other', 'second', 'other'])
 })

@@ -1,8 +1,9 @@
 // Keeps reads within the memory budget. The size of a response is known only once its rows are read, so a read counts
 // its bytes as it goes. If they do not fit, it drops them, waits for room while it holds nothing, and starts again.
-import { approximateBytes } from '../../service/index.js'
+import { approximateBytes, LOCAL_READ, type View } from '../../service/index.js'
 import type { Call } from '../call.js'
 import { PAGE_LIMIT_MAX } from '../options.js'
+import { ClientGone } from '../request/body.js'
 import { NeedsMemory } from './request-memory.js'
 
 /** A page of more rows than this waits for memory before it reads any. */
@@ -20,6 +21,7 @@ const PAGE_SIZE_PARAMETER = /[?&](?:limit|size|page_size)=(\d+)/
 export function admitRead(call: Call): Promise<void> | null {
   const rows = pageRowsOf(call)
   if (rows <= SMALL_PAGE_ROWS_MAX) return null
+  call.needsTurn = true
   return call.memory.waitFor(rows * EXPECTED_ROW_BYTES, call.memory.waitMs)
 }
 
@@ -38,12 +40,22 @@ export async function repeatWithMemory(
     const remainingMs = startedMs + call.memory.waitMs - app.clock.monotonicMs()
     if (remainingMs <= 0) throw app.service.memory.refuse()
     await call.memory.waitFor(error.bytes * RETRY_FACTOR, remainingMs)
+    call.needsTurn = true
     try {
       return await attempt()
     } catch (nextError) {
       error = nextError
     }
   }
+}
+
+/** Waits behind other large reads. Call it once the state is recent enough. @throws GatewayError, Refused, ClientGone */
+export async function awaitTurn(call: Call): Promise<View> {
+  call.needsTurn = false
+  await new Promise<void>(resolve => call.app.largeReads.add(resolve))
+  if (call.response.destroyed) throw new ClientGone('The client closed the connection.')
+  // The state may have moved on, so the revision and the caller are checked again.
+  return call.access.read(LOCAL_READ)
 }
 
 /** Counts the rows that a read keeps while it pauses, assuming that it keeps at most a page. @throws NeedsMemory */

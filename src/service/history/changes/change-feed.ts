@@ -11,7 +11,8 @@ const TAIL_BYTES_MAX = 8 << 20
 const PAGE_ROWS = 256
 const PAGE_BYTES = 96 << 10
 /** The store is read in small steps, because the size of a change is known only afterwards. */
-const ROWS_PER_READ = 32
+const FIRST_READ_ROWS = 8
+const READ_ROWS_MAX = 64
 
 type SizedChange = { readonly change: ChangeRow; readonly bytes: number }
 
@@ -75,14 +76,15 @@ export class ChangeFeed {
   #readPage(position: ChangePosition): SizedChange[] {
     const rows: SizedChange[] = []
     let bytes = 0
-    for (;;) {
-      const changes = this.store.reads.changesAfter(rows.at(-1)?.change ?? position, ROWS_PER_READ)
+    for (let limit = FIRST_READ_ROWS; ; ) {
+      const changes = this.store.reads.changesAfter(rows.at(-1)?.change ?? position, limit)
       for (const change of changes) {
         const row = { change, bytes: approximateBytes(change) }
         bytes += row.bytes
         if (isFull(rows.push(row), bytes)) return rows
       }
-      if (changes.length < ROWS_PER_READ) return rows
+      if (changes.length < limit) return rows
+      limit = Math.min(READ_ROWS_MAX, Math.ceil(((PAGE_BYTES - bytes) * rows.length) / bytes))
     }
   }
 

@@ -3,7 +3,9 @@
 import { GatewayError } from '../../../gateway/index.js'
 import type { ChangePosition, StoreView } from '../../../store/index.js'
 import type { Access } from '../../access.js'
+import type { ServiceClock } from '../../ports.js'
 import { ServiceRefused } from '../../refusals.js'
+import { TurnQueue } from '../../turn-queue.js'
 import { ChangeFeed } from './change-feed.js'
 import { startPosition } from './position.js'
 import { Watcher, type WatchSink } from './watcher.js'
@@ -17,10 +19,13 @@ export type OpenSink = (position: ChangePosition) => WatchSink | null
 
 export class WatchHub {
   readonly #feed: ChangeFeed
+  /** Watchers that are behind take turns to catch up. */
+  readonly #turns: TurnQueue
   readonly #watchers = new Set<Watcher>()
   #isClosed = false
 
-  constructor(store: StoreView) {
+  constructor(store: StoreView, clock: ServiceClock) {
+    this.#turns = new TurnQueue(clock)
     this.#feed = new ChangeFeed(store)
   }
 
@@ -34,7 +39,7 @@ export class WatchHub {
     const position = startPosition(access.view, wanted)
     const sink = open(position)
     if (sink === null) return () => undefined
-    const watcher = new Watcher(access, this.#feed, position, sink)
+    const watcher = new Watcher(access, this.#feed, this.#turns, position, sink)
     this.#watchers.add(watcher)
     return () => {
       watcher.stop()

@@ -4,6 +4,7 @@ import type { ChangePosition, ChangeRow } from '../../../store/index.js'
 import type { Access } from '../../access.js'
 import type { MemoryReservation } from '../../memory-budget.js'
 import { ServiceRefused } from '../../refusals.js'
+import type { TurnQueue } from '../../turn-queue.js'
 import type { ChangeFeed } from './change-feed.js'
 import { changeSeenBy } from './readers.js'
 
@@ -40,6 +41,7 @@ export class Watcher {
   #position: ChangePosition
   /** Waiting for the send buffer to drain. */
   #blocked = false
+  #awaitsTurn = false
   #ended = false
   /** A member who has no grant yet may wait for one. */
   #hadGrant = false
@@ -52,6 +54,7 @@ export class Watcher {
   constructor(
     readonly access: Access,
     readonly feed: ChangeFeed,
+    readonly turns: TurnQueue,
     position: ChangePosition,
     readonly sink: WatchSink,
   ) {
@@ -80,7 +83,7 @@ export class Watcher {
   }
 
   #pump(): void {
-    const isWaiting = this.#blocked || this.#cancelMemoryWait !== null
+    const isWaiting = this.#blocked || this.#awaitsTurn || this.#cancelMemoryWait !== null
     if (this.#ended || isWaiting || !this.#checkAuthorized()) return
     try {
       const page = this.feed.pageAfter(this.#position)
@@ -96,7 +99,7 @@ export class Watcher {
         return
       }
       if (this.#memory.bytes > 0) this.#memory.release()
-      if (page.more) setImmediate(() => this.#pump())
+      if (page.more) this.#pumpInTurn()
     } catch (error) {
       this.stop()
       const end = endFor(error)
@@ -104,6 +107,14 @@ export class Watcher {
       this.access.service.internal.log[level]({ error, position: this.#position }, 'watch ended')
       this.sink.end(end)
     }
+  }
+
+  #pumpInTurn(): void {
+    this.#awaitsTurn = true
+    this.turns.add(() => {
+      this.#awaitsTurn = false
+      this.#pump()
+    })
   }
 
   #asSeen(changes: readonly ChangeRow[]): readonly ChangeRow[] {
@@ -144,7 +155,7 @@ export class Watcher {
     this.#memory.release()
     this.#cancelMemoryWait = this.access.service.internal.clock.after(MEMORY_RETRY_MS, () => {
       this.#cancelMemoryWait = null
-      if (this.#memory.tryResize(bytes)) this.#pump()
+      if (this.#memory.tryResize(bytes)) this.#pumpInTurn()
       else this.#waitForMemory(bytes)
     })
   }
@@ -166,8 +177,7 @@ export class Watcher {
     this.#blocked = false
     this.#memory.release()
     this.#scheduleHeartbeat()
-    // A fast client drains within the same turn, and must not keep other requests waiting until it has caught up.
-    setImmediate(() => this.#pump())
+    this.#pumpInTurn()
   }
 
   #scheduleHeartbeat(): void {
