@@ -116,7 +116,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'call-data-fresh-without-a-quorum',
     caughtBy: 'gateway/reads',
-    foundAt: 1,
+    foundAt: 19,
     foundIn: 'raft',
     module: 'src/gateway/freshness',
     edits: [{ find: 'readIndex(true,', replace: 'readIndex(false,' }],
@@ -124,7 +124,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'overlook-a-suspend',
     caughtBy: 'gateway/reads',
-    foundAt: 1,
+    foundAt: 6,
     foundIn: 'raft',
     module: 'src/raft/state-age',
     edits: [{ find: 'this.#clock.wallMs() - answer.askedWallMs', replace: '0' }],
@@ -132,7 +132,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'hand-over-to-a-node-that-cannot-serve',
     caughtBy: 'effects/cluster/member-steps',
-    foundAt: 1,
+    foundAt: 23,
     foundIn: 'maintenance',
     module: 'src/lib/cluster/progress',
     edits: [{ find: '!peer.cannotServe', replace: 'true' }],
