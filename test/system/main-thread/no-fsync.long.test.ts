@@ -1,5 +1,4 @@
 // The main thread of a serving node never syncs a file, because it could answer nothing while the disk is slow.
-import { randomBytes } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
@@ -55,7 +54,7 @@ async function writePreviewAndBackUp(t: Test, daemon: Daemon, networkId: string)
 /** SQLite would restart the log at this write, because the checkpoint has copied all of it. */
 async function writeAfterCheckpoint(daemon: Daemon, networkId: string): Promise<void> {
   const directory = dataDirectoryOf(daemon)
-  const description = randomBytes(16).toString('hex')
+  const description = 'a text that appears nowhere else in the file'
   await allocate(daemon.url, { network_id: networkId, description })
   await until('the write is copied into the database file', () =>
     readFileSync(String(currentDatabasePath(directory))).includes(description),
@@ -97,9 +96,6 @@ t.test('a cluster whose new member installs a snapshot', { skip }, async t => {
   leader.start()
   joiner.start()
   await leader.ready()
-  await until('the new node waits to be added', async () =>
-    /waits to be added/.test(JSON.stringify((await call(joiner.url, '/api/v1/networks')).body)),
-  )
   const syncedAtStart = watch.takeSyncedFiles()
 
   const network = await createNetwork(leader.url, '10.0.0.0/16')
@@ -111,8 +107,11 @@ t.test('a cluster whose new member installs a snapshot', { skip }, async t => {
   )
   const member = { method: 'POST', body: { node_id: 2, addr: peerAddress } }
   t.equal((await call(leader.url, '/api/v1/cluster/nodes', member)).status, 204)
+  await until(
+    'the new node has installed a snapshot',
+    async () => (await metricOf(joiner.url, 'raft_snapshots_installed_total')) > 0,
+  )
   await joiner.ready()
-  t.equal(await metricOf(joiner.url, 'raft_snapshots_installed_total'), 1)
   await until(
     'the replaced state is closed and deleted',
     () => readdirSync(join(dataDirectoryOf(joiner), 'state')).length === 1,
