@@ -288,12 +288,15 @@ const properties: Readonly<Record<string, fc.IProperty<unknown>>> = {
 /** Shrinking a long history can take hours, and would hide the failure for that long. */
 const SHRINKING_MS_MAX = 20_000
 
-function checkProperty(property: fc.IProperty<unknown>, cases: fc.Parameters<unknown>): void {
-  const { failed, counterexamplePath } = fc.check(property, { ...cases, endOnFailure: true })
+function checkProperty(
+  property: fc.IProperty<unknown>,
+  { numRuns, seed }: ReturnType<typeof runs>,
+): void {
+  const { failed, counterexamplePath } = fc.check(property, { numRuns, seed, endOnFailure: true })
   if (!failed) return
   const limit = { interruptAfterTimeLimit: SHRINKING_MS_MAX, markInterruptAsFailure: true }
-  fc.assert(property, { ...cases, ...limit, path: counterexamplePath ?? '' })
-  throw new Error(`case ${counterexamplePath} of seed ${cases.seed} failed, but not when repeated`)
+  fc.assert(property, { numRuns, seed, ...limit, path: counterexamplePath ?? '' })
+  throw new Error(`case ${counterexamplePath} of seed ${seed} failed, but not when repeated`)
 }
 
 for (const [name, property] of Object.entries(properties))

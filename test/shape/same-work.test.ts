@@ -57,6 +57,7 @@ const rules: readonly Rule[] = [
       'export/properties/run.ts': 'only with EXPORT_SECONDS or PREVIEW_SECONDS',
       'http/subnet/conflict-check.long.test.ts': 'stands for work of one millisecond',
       'import/completeness/every-cell.long.test.ts': 'only with CELL_SECONDS',
+      'ledger/model.long.test.ts': 'limits only the shrinking of a case that has failed',
       'support/processes.ts': 'waits for a node, and fails when the time is over',
       'system/until.ts': 'waits for a condition, and fails when the time is over',
     },
