@@ -3,10 +3,10 @@
 import type { Log } from '../lib/index.js'
 import {
   type ClusterFacts,
+  HeavyWorkQueue,
   type RaftView,
   type Service,
   type ServiceClock,
-  TurnQueue,
 } from '../service/index.js'
 import { BackupKey } from './access/backup-key.js'
 import { type Cors, corsOf } from './access/cors.js'
@@ -52,7 +52,7 @@ export class App {
   /** Remembers the pages sent to each client, so that paging stays stable while a list changes. */
   readonly stablePagination = new StablePagination()
   /** Large reads take turns, because each begins with a long synchronous step. */
-  readonly largeReads: TurnQueue
+  readonly largeReads: HeavyWorkQueue
   /** Number of import files being parsed right now. */
   importsBeingParsed = 0
   /** Number of files being written right now, each in a child process. */
@@ -77,7 +77,7 @@ export class App {
     this.testSender = dependencies.testSender
     this.log = listenDependencies.log
     this.clock = listenDependencies.clock
-    this.largeReads = new TurnQueue(this.clock)
+    this.largeReads = new HeavyWorkQueue(this.clock)
     this.version = listenDependencies.version
     this.registry = listenDependencies.registry
     this.metrics = metrics

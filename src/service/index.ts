@@ -212,6 +212,7 @@ export {
 export { networksOverlapping } from './exports/narrowing.js'
 export { findOtherVrf } from './exports/other-vrfs.js'
 export type { ExportFilter, ExportSelection } from './exports/selection.js'
+export { HeavyWorkQueue } from './heavy-work-queue.js'
 export {
   type ActionChange,
   inRevision,
@@ -350,6 +351,5 @@ export {
   upToLimit,
   visitInSlices,
 } from './time-slicer.js'
-export { TurnQueue } from './turn-queue.js'
 export type { View } from './view.js'
 export { prepareTagUses } from './visibility/tag-uses.js'

@@ -1,7 +1,7 @@
 // The rules of the memory budget: who is admitted, who waits, and when a stalled client loses its bytes.
 import { setImmediate } from 'node:timers/promises'
+import { HeavyWorkQueue } from '../../src/service/heavy-work-queue.js'
 import { MemoryBudget } from '../../src/service/memory-budget.js'
-import { TurnQueue } from '../../src/service/turn-queue.js'
 import { t } from '../support/tap.js'
 
 const MIB = 1 << 20
@@ -99,7 +99,7 @@ t.test('a stalled client is cut early only if it holds much, and others wait', a
 })
 
 t.test('queued work runs in order, and other work runs between two pieces', async t => {
-  const queue = new TurnQueue({ monotonicMs: () => 0, after: () => () => undefined })
+  const queue = new HeavyWorkQueue({ monotonicMs: () => 0, after: () => () => undefined })
   const order: string[] = []
   for (const name of ['first', 'second'])
     queue.add(() => {

@@ -1,6 +1,6 @@
 // Three nodes that may count on 1 GB each get large pages, stalled watchers, stalled uploads and previews at the same
 // time. Allocations must go on, and no node may outgrow its memory. MEMORY_LOAD_SECONDS sets the duration.
-import { randomBytes } from 'node:crypto'
+import { createHash } from 'node:crypto'
 import { setMaxListeners } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { connect } from 'node:net'
@@ -54,7 +54,7 @@ async function fill({ url }: Daemon): Promise<void> {
   for (const second of [1, 2, 3]) await write('networks', { cidr: `10.${second}.0.0/16` })
   const notes = Array.from({ length: 20 }, (_, at) => [
     `n${at}`,
-    randomBytes(750).toString('base64'),
+    createHash('shake256', { outputLength: 750 }).update(`${at}`).digest('base64'),
   ])
   const large = { allocate: { network_id: 'net-1', custom_fields: Object.fromEntries(notes) } }
   const small = { allocate: { network_id: 'net-2', description: 'An ordinary host' } }
@@ -64,12 +64,17 @@ async function fill({ url }: Daemon): Promise<void> {
     await write('transactions', { steps: Array(250).fill(small) })
 }
 
+let stallCount = 0
+
 /** Sends a request, or the beginning of one, and neither reads nor sends anything further. */
 async function stall(url: string, signal: AbortSignal, head: string, body?: Buffer): Promise<void> {
   const socket = connect(Number(new URL(url).port), '127.0.0.1').on('error', () => undefined)
   socket.write(`${head}\r\nHost: 127.0.0.1\r\n\r\n`)
   if (body !== undefined) socket.write(body)
-  await sleep(STALL_MS * (0.5 + Math.random()), null, { signal }).catch(() => undefined)
+  // The times differ, so that the clients do not all return at the same moment.
+  await sleep(STALL_MS / 2 + ((stallCount++ * 7919) % STALL_MS), null, { signal }).catch(
+    () => undefined,
+  )
   socket.destroy()
 }
 

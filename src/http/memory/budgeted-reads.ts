@@ -7,7 +7,9 @@ import { ClientGone } from '../request/body.js'
 import { NeedsMemory } from './request-memory.js'
 
 /** A page of more rows than this waits for memory before it reads any. */
-export const SMALL_PAGE_ROWS_MAX = 200
+const SMALL_PAGE_ROWS_MAX = 200
+/** A page of more rows than this may take long enough to delay other requests, so it waits for its turn. */
+const PROMPT_PAGE_ROWS_MAX = 100
 /** Reserved in advance for each row of a large page. It limits how many pages are being read at the same time. */
 const EXPECTED_ROW_BYTES = 8 << 10
 /** While a response is built, a row exists as read, as presented and as JSON. */
@@ -19,9 +21,9 @@ const PAGE_SIZE_PARAMETER = /[?&](?:limit|size|page_size)=(\d+)/
 
 /** Reserves memory for a large page. @returns null if the request asks for none */
 export function admitRead(call: Call): Promise<void> | null {
-  const rows = pageRowsOf(call)
+  const rows = pageRowsOf(call) ?? 0
+  call.needsTurn = rows > PROMPT_PAGE_ROWS_MAX
   if (rows <= SMALL_PAGE_ROWS_MAX) return null
-  call.needsTurn = true
   return call.memory.waitFor(rows * EXPECTED_ROW_BYTES, call.memory.waitMs)
 }
 
@@ -61,7 +63,8 @@ export async function awaitTurn(call: Call): Promise<View> {
 /** Counts the rows that a read keeps while it pauses, assuming that it keeps at most a page. @throws NeedsMemory */
 export function countKeptRows(call: Call, sample: unknown, count: number): void {
   if (!call.isRepeatable) return
-  call.memory.need(Math.min(count, pageRowsOf(call)) * approximateBytes(sample) * COPIES_OF_ROW)
+  const rows = Math.min(count, pageRowsOf(call) ?? SMALL_PAGE_ROWS_MAX)
+  call.memory.need(rows * approximateBytes(sample) * COPIES_OF_ROW)
 }
 
 /** Counts the JSON of a row that is kept until it is joined with the others. @throws NeedsMemory */
@@ -70,9 +73,10 @@ export function counted(call: Call, json: string): string {
   return json
 }
 
-function pageRowsOf({ request }: Call): number {
+/** @returns null if the request names no page size */
+function pageRowsOf({ request }: Call): number | null {
   const digits = PAGE_SIZE_PARAMETER.exec(request.url ?? '')?.[1]
-  if (digits === undefined) return SMALL_PAGE_ROWS_MAX
+  if (digits === undefined) return null
   // For NetBox, a limit of 0 means the largest page.
   return Math.min(Number(digits) || PAGE_LIMIT_MAX, PAGE_LIMIT_MAX)
 }

@@ -3,9 +3,9 @@
 import { GatewayError } from '../../../gateway/index.js'
 import type { ChangePosition, StoreView } from '../../../store/index.js'
 import type { Access } from '../../access.js'
+import { HeavyWorkQueue } from '../../heavy-work-queue.js'
 import type { ServiceClock } from '../../ports.js'
 import { ServiceRefused } from '../../refusals.js'
-import { TurnQueue } from '../../turn-queue.js'
 import { ChangeFeed } from './change-feed.js'
 import { startPosition } from './position.js'
 import { Watcher, type WatchSink } from './watcher.js'
@@ -20,12 +20,12 @@ export type OpenSink = (position: ChangePosition) => WatchSink | null
 export class WatchHub {
   readonly #feed: ChangeFeed
   /** Watchers that are behind take turns to catch up. */
-  readonly #turns: TurnQueue
+  readonly #turns: HeavyWorkQueue
   readonly #watchers = new Set<Watcher>()
   #isClosed = false
 
   constructor(store: StoreView, clock: ServiceClock) {
-    this.#turns = new TurnQueue(clock)
+    this.#turns = new HeavyWorkQueue(clock)
     this.#feed = new ChangeFeed(store)
   }
 

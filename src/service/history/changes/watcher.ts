@@ -2,9 +2,9 @@
 import { DamagedHistoryError } from '../../../ledger/index.js'
 import type { ChangePosition, ChangeRow } from '../../../store/index.js'
 import type { Access } from '../../access.js'
+import type { HeavyWorkQueue } from '../../heavy-work-queue.js'
 import type { MemoryReservation } from '../../memory-budget.js'
 import { ServiceRefused } from '../../refusals.js'
-import type { TurnQueue } from '../../turn-queue.js'
 import type { ChangeFeed } from './change-feed.js'
 import { changeSeenBy } from './readers.js'
 
@@ -54,7 +54,7 @@ export class Watcher {
   constructor(
     readonly access: Access,
     readonly feed: ChangeFeed,
-    readonly turns: TurnQueue,
+    readonly turns: HeavyWorkQueue,
     position: ChangePosition,
     readonly sink: WatchSink,
   ) {

@@ -6,7 +6,7 @@ import type { ServiceClock } from './ports.js'
 const LONG_TURN_MS = 10
 const PAUSE_MS_MAX = 250
 
-export class TurnQueue {
+export class HeavyWorkQueue {
   readonly #waiting: (() => void)[] = []
   #isRunning = false
 
