@@ -514,7 +514,7 @@ export const mutations: readonly Mutation[] = [
     name: 'trust-the-node-about-who-asks',
     caughtBy: 'ledger/core/permissions',
     foundAt: 17,
-    module: 'src/ledger/ledger',
+    module: 'src/ledger/check-principal',
     edits: [
       {
         find: 'if (principal === null) return null',
