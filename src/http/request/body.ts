@@ -15,8 +15,8 @@ const CONCAT_BYTES_MAX = 4 << 20
 
 /** A body of this size costs less than its connection, and is read even when the memory budget is used up. */
 const UNCOUNTED_BYTES_MAX = 4 << 10
-/** Until its request is answered, a body exists as bytes, as parsed values and as a command. */
-const COPIES_OF_BODY = 3
+/** Until its request is answered, a body exists as bytes, as text, as parsed values and as a command. */
+const COPIES_OF_BODY = 4
 /** A file is parsed in another process, and its rows come back packed. */
 const COPIES_OF_FILE = 2
 /** Memory is reserved at most this far ahead of what has arrived, so that merely declaring a huge body takes little. */

@@ -62,7 +62,7 @@ export class Watcher {
     this.#memory = access.openReservation()
     this.#unsubscribe = feed.subscribe(() => this.#pump())
     this.#scheduleHeartbeat()
-    this.#pump()
+    this.#pumpInTurn()
   }
 
   /** Stops watching, but leaves the connection open. May be called repeatedly. */
