@@ -6,6 +6,7 @@ import { DhcpServer } from '../../../src/dhcp/index.js'
 import { Probes } from '../../../src/dhcp/probing/probes.js'
 import { DnsServer } from '../../../src/dns/index.js'
 import { PUSH_GAUGES } from '../../../src/dns-push/metrics-file.js'
+import { registerMemoryMetrics } from '../../../src/http/memory/memory-metrics.js'
 import { HttpMetrics } from '../../../src/http/metrics.js'
 import { comparisonMetrics } from '../../../src/node/health/divergence-monitor.js'
 import {
@@ -28,7 +29,8 @@ import {
 import { addScopeGauges } from '../../../src/node/metrics/scope-metrics.js'
 import { addCertificateGauge } from '../../../src/node/tls/certificate-warnings.js'
 import { createRegistry } from '../../../src/observe/index.js'
-import type { PeerLinkTraffic, RaftStatus } from '../../../src/raft/index.js'
+import { type PeerLinkTraffic, type RaftStatus, systemClock } from '../../../src/raft/index.js'
+import { MemoryBudget } from '../../../src/service/memory-budget.js'
 import { silentLog } from '../../store/support.js'
 import { allocate, GatewayCluster } from '../../support/gateway-cluster.js'
 import { openGateway } from '../../support/store-gateway.js'
@@ -178,6 +180,7 @@ t.test('every metric in the manual exists, and every metric has a help text', as
   addToleranceGauge(registry, () => null)
   addNonVoterGauges(registry, 1, () => ({ memberIds: [], nonVoterIds: [] }))
   new HttpMetrics(registry)
+  registerMemoryMetrics(registry, new MemoryBudget(1 << 20, 0, systemClock))
   comparisonMetrics(registry, () => 0)
   addOtherClusterGauge(registry, () => [])
   addCertificateGauge(registry, () => [])
