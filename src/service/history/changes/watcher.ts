@@ -62,7 +62,8 @@ export class Watcher {
     this.#memory = access.openReservation()
     this.#unsubscribe = feed.subscribe(() => this.#pump())
     this.#scheduleHeartbeat()
-    this.#pumpInTurn()
+    // This check notes whether the caller has a grant, which may end before the watcher's first turn.
+    if (this.#checkAuthorized()) this.#pumpInTurn()
   }
 
   /** Stops watching, but leaves the connection open. May be called repeatedly. */
