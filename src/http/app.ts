@@ -1,13 +1,7 @@
 // State shared by all requests: dependencies, options, fixed headers, metrics.
 
 import type { Log } from '../lib/index.js'
-import {
-  type ClusterFacts,
-  HeavyWorkQueue,
-  type RaftView,
-  type Service,
-  type ServiceClock,
-} from '../service/index.js'
+import type { ClusterFacts, RaftView, Service, ServiceClock } from '../service/index.js'
 import { BackupKey } from './access/backup-key.js'
 import { type Cors, corsOf } from './access/cors.js'
 import { TrustedProxies } from './access/trusted-proxies.js'
@@ -51,8 +45,6 @@ export class App {
   leaderHeaderValue: string
   /** Remembers the pages sent to each client, so that paging stays stable while a list changes. */
   readonly stablePagination = new StablePagination()
-  /** Large reads take turns, because each begins with a long synchronous step. */
-  readonly largeReads: HeavyWorkQueue
   /** Number of import files being parsed right now. */
   importsBeingParsed = 0
   /** Number of files being written right now, each in a child process. */
@@ -77,7 +69,6 @@ export class App {
     this.testSender = dependencies.testSender
     this.log = listenDependencies.log
     this.clock = listenDependencies.clock
-    this.largeReads = new HeavyWorkQueue(this.clock)
     this.version = listenDependencies.version
     this.registry = listenDependencies.registry
     this.metrics = metrics

@@ -143,9 +143,10 @@ async function preview(
     requireVersion(store.reads, Math.max(version, commandVersionOf(command, principal)))
     return { ...asked, principal, origin, nowMs: service.nowMs() }
   }
-  const tried = await previews.rules.run(callerKey, signal, async () =>
-    store.tryPreview(await currentQuestion(), signal),
-  )
+  const tried = await previews.rules.run(callerKey, signal, async () => {
+    await service.heavyWork.turn('preview')
+    return store.tryPreview(await currentQuestion(), signal)
+  })
   if (tried !== null) return tried
   // Small previews need not wait while this one runs in another thread.
   endTurn()

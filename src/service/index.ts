@@ -212,7 +212,6 @@ export {
 export { networksOverlapping } from './exports/narrowing.js'
 export { findOtherVrf } from './exports/other-vrfs.js'
 export type { ExportFilter, ExportSelection } from './exports/selection.js'
-export { HeavyWorkQueue } from './heavy-work-queue.js'
 export {
   type ActionChange,
   inRevision,

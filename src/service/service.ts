@@ -6,6 +6,7 @@ import type { LeaderView, LeaderViewOptions, NodeFacts } from '../gateway/index.
 import type { Release } from '../lib/index.js'
 import type { StoreView } from '../store/index.js'
 import { Access, type Client } from './access.js'
+import { HeavyWorkQueue } from './heavy-work-queue.js'
 import { WatchHub } from './history/changes/watch-hub.js'
 import { MemoryBudget } from './memory-budget.js'
 import type { ServiceOptions } from './options.js'
@@ -20,6 +21,7 @@ export class Service {
   readonly secrets: Secrets
   readonly watchHub: WatchHub
   readonly memory: MemoryBudget
+  readonly heavyWork: HeavyWorkQueue
   readonly previews: PreviewBudget
   /** The users and keys against which tokens are checked. */
   readonly identities: IdentityView
@@ -33,8 +35,9 @@ export class Service {
     this.raft = internal.raft
     this.cluster = internal.cluster
     this.memory = new MemoryBudget(options.memoryBudgetBytes, options.memoryWaitMs, internal.clock)
+    this.heavyWork = new HeavyWorkQueue(internal.clock)
     this.previews = new PreviewBudget(this.memory, internal.clock)
-    this.watchHub = new WatchHub(internal.store, internal.clock)
+    this.watchHub = new WatchHub(internal.store)
     this.secrets = new Secrets(internal.identity)
     this.identities = identityView(internal.store, internal.identity.keys)
     this.startedMs = internal.clock.monotonicMs()

@@ -102,10 +102,18 @@ t.test('queued work runs in order, and other work runs between two pieces', asyn
   const queue = new HeavyWorkQueue({ monotonicMs: () => 0, after: () => () => undefined })
   const order: string[] = []
   for (const name of ['first', 'second'])
-    queue.add(() => {
+    queue.add('page', () => {
       order.push(name)
       void setImmediate().then(() => order.push('other'))
     })
-  await new Promise<void>(resolve => queue.add(resolve))
+  await new Promise<void>(resolve => queue.add('page', resolve))
   t.same(order, ['first', 'other', 'second', 'other'])
+})
+
+t.test('the kinds of queued work alternate', async t => {
+  const queue = new HeavyWorkQueue({ monotonicMs: () => 0, after: () => () => undefined })
+  const order: string[] = []
+  const kinds = ['page', 'page', 'page', 'watch', 'preview', 'watch'] as const
+  await Promise.all(kinds.map(kind => queue.turn(kind).then(() => order.push(kind))))
+  t.same(order, ['page', 'watch', 'preview', 'page', 'watch', 'page'])
 })

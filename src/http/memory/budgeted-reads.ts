@@ -54,7 +54,7 @@ export async function repeatWithMemory(
 /** Waits behind other large reads. Call it once the state is recent enough. @throws GatewayError, Refused, ClientGone */
 export async function awaitTurn(call: Call): Promise<View> {
   call.needsTurn = false
-  await new Promise<void>(resolve => call.app.largeReads.add(resolve))
+  await call.app.service.heavyWork.turn('page')
   if (call.response.destroyed) throw new ClientGone('The client closed the connection.')
   // The state may have moved on, so the revision and the caller are checked again.
   return call.access.read(LOCAL_READ)

@@ -3,8 +3,6 @@
 import { GatewayError } from '../../../gateway/index.js'
 import type { ChangePosition, StoreView } from '../../../store/index.js'
 import type { Access } from '../../access.js'
-import { HeavyWorkQueue } from '../../heavy-work-queue.js'
-import type { ServiceClock } from '../../ports.js'
 import { ServiceRefused } from '../../refusals.js'
 import { ChangeFeed } from './change-feed.js'
 import { startPosition } from './position.js'
@@ -19,13 +17,10 @@ export type OpenSink = (position: ChangePosition) => WatchSink | null
 
 export class WatchHub {
   readonly #feed: ChangeFeed
-  /** Watchers that are behind take turns to catch up. */
-  readonly #turns: HeavyWorkQueue
   readonly #watchers = new Set<Watcher>()
   #isClosed = false
 
-  constructor(store: StoreView, clock: ServiceClock) {
-    this.#turns = new HeavyWorkQueue(clock)
+  constructor(store: StoreView) {
     this.#feed = new ChangeFeed(store)
   }
 
@@ -39,7 +34,7 @@ export class WatchHub {
     const position = startPosition(access.view, wanted)
     const sink = open(position)
     if (sink === null) return () => undefined
-    const watcher = new Watcher(access, this.#feed, this.#turns, position, sink)
+    const watcher = new Watcher(access, this.#feed, position, sink)
     this.#watchers.add(watcher)
     return () => {
       watcher.stop()

@@ -2,7 +2,6 @@
 import { DamagedHistoryError } from '../../../ledger/index.js'
 import type { ChangePosition, ChangeRow } from '../../../store/index.js'
 import type { Access } from '../../access.js'
-import type { HeavyWorkQueue } from '../../heavy-work-queue.js'
 import type { MemoryReservation } from '../../memory-budget.js'
 import { ServiceRefused } from '../../refusals.js'
 import type { ChangeFeed } from './change-feed.js'
@@ -54,7 +53,6 @@ export class Watcher {
   constructor(
     readonly access: Access,
     readonly feed: ChangeFeed,
-    readonly turns: HeavyWorkQueue,
     position: ChangePosition,
     readonly sink: WatchSink,
   ) {
@@ -112,7 +110,7 @@ export class Watcher {
 
   #pumpInTurn(): void {
     this.#awaitsTurn = true
-    this.turns.add(() => {
+    this.access.service.heavyWork.add('watch', () => {
       this.#awaitsTurn = false
       this.#pump()
     })

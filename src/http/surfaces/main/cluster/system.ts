@@ -160,7 +160,7 @@ async function latestEntries(call: Call, search: ChangeQuery): Promise<RenderedC
       return entries
     // `n` is the change's position within its log entry.
     before = { revision: last.revision, n: last.n }
-    await new Promise(resolve => setImmediate(resolve))
+    await call.app.service.heavyWork.turn('page')
   }
 }
 
