@@ -1,4 +1,4 @@
-// A seeded sample of the disk's faults, and the kinds that once lost data. `npm run disk-faults` runs more.
+// The disk faults that once lost data. The release tier adds a seeded sample, and `npm run disk-faults` runs more.
 
 import { foundSeedsOf } from '../../support/found-seeds.js'
 import { ipamProgram } from '../../support/processes.js'
@@ -35,7 +35,7 @@ t.test(
       t.not(verdict.failedCall, null, 'the fault was reached')
     }
     const names = Object.keys(scenarios) as ScenarioName[]
-    for (const seed of [...names.keys(), ...foundSeedsOf('disk-faults')]) {
+    for (const seed of foundSeedsOf('disk-faults')) {
       const scenario = names[seed % names.length] as ScenarioName
       const verdict = await judge.runSeed(scenario, seed)
       t.equal(verdict.wrong, null, `${scenario}, seed ${seed}: ${describeFault(verdict)}`)
