@@ -166,7 +166,7 @@ export class ModelReshaping {
       invalid('to_parent', 'true', `needs a network around ${formatCidr(network)}`)
     const gateway = gatewayOf(parent) === null ? gatewayOf(network) : null
     const none = { vlanId: null, vlanClaimId: null, location: null, customFields: {} }
-    const facet = parent.subnet ?? { ...none, createdBy: this.claims.now.userId }
+    const facet = parent.subnet ?? { ...none, createdBy: null }
     const subnet = gateway === null ? parent.subnet : { ...facet, gateway }
     this.replace([parent, network], [{ ...parent, subnet }], parent)
     if (gateway !== null) {

@@ -87,7 +87,7 @@ export class ModelSubnets {
     const none = { gateway: null, vlanId: null, location: null, customFields: {} }
     const old: SubnetFacet = network.subnet ?? {
       ...none,
-      createdBy: this.now.userId,
+      createdBy: null,
       vlanClaimId: null,
     }
     // The subnet's fields after the update, except for the gateway.

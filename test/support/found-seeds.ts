@@ -24,7 +24,10 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
     // The model did not record who had renamed somebody else's host.
     903490356,
   ],
-  simulator: [],
+  simulator: [
+    // The model made the user who first set a network's gateway the creator of its subnet.
+    645618884,
+  ],
   kill: [],
   'disk-faults': [
     // A restore that failed while it changed the owner of its files could not be repeated.
