@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { projectRoot } from '../support/processes.js'
 
 /** The last thing a rule does for each change, after its rows, memory and history. The bundler may number a name. */
-const AFTER_A_CHANGE = /indexHolders\(this\.rows\.holders,\s*(change\d*)\)/
+const AFTER_A_CHANGE = /indexHolders\(this\.rows\.holders,\s*(change\d*),[^)]*\)/
 
 /** Every change of an allocation with that host name throws. @returns the program's path */
 export function programThatThrowsFor(hostname: string, directory: string): string {
