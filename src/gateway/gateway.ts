@@ -1,7 +1,7 @@
 // Entry point for commands and reads. A command, identified by (session, sequence), is resent to the current leader
 // until this node applies it; duplicates are ignored. This node's clients thus read their own writes at any read level.
 import type { Command, Outcome, Request } from '../ledger/index.js'
-import { COMMAND_VERSION, commandVersionOf } from '../ledger/index.js'
+import { ACTION_VERSION, COMMAND_VERSION, commandVersionOf } from '../ledger/index.js'
 import type { Clock, Log, NodeId, Raft, RoleStatus } from '../raft/index.js'
 import {
   type AppliedRequest,
@@ -106,7 +106,9 @@ export class Gateway implements GatewayView {
     this.#recentFailures.assertNone(command.type, context, nowMs)
     const sequence = this.#nextSequence++
     const principal = context.principal ?? null
-    const version = Math.max(commandVersionOf(command, principal), context.version ?? 1)
+    const { action } = context
+    const versionMin = Math.max(context.version ?? 1, action === undefined ? 1 : ACTION_VERSION)
+    const version = Math.max(commandVersionOf(command, principal), versionMin)
     const request: Request = {
       version,
       session: { nodeId: this.#options.nodeId, start: this.#options.sessionStart },
@@ -116,6 +118,7 @@ export class Gateway implements GatewayView {
       principal,
       idempotency: context.idempotency,
       command,
+      ...(action && { action }),
     }
     const deadlineMs = nowMs + context.timeoutMs
     const bytes = encodeRequest(request)

@@ -1,5 +1,12 @@
 // The interface that the HTTP API uses to submit a command, or to wait until a read may be served by this node.
-import type { Command, IdempotencyKey, Origin, Outcome, Principal } from '../ledger/index.js'
+import type {
+  ActionLink,
+  Command,
+  IdempotencyKey,
+  Origin,
+  Outcome,
+  Principal,
+} from '../ledger/index.js'
 import type { CertificateEnd, LogProgress } from '../lib/index.js'
 import type { PeerLinkHealth } from '../raft/index.js'
 import type { ForeignNode, RefusedCopy } from '../split-brain/index.js'
@@ -17,6 +24,8 @@ export type SubmitContext = {
   /** The signed-in caller, checked again when the command is applied. */
   readonly principal?: Principal | null
   readonly idempotency: IdempotencyKey | null
+  /** Requires `ACTION_VERSION`, which the caller must have seen in force. */
+  readonly action?: ActionLink | undefined
   /** Minimum command version for the request. Defaults to the version that introduced the command. */
   readonly version?: number
   /**

@@ -25,7 +25,7 @@ import {
   type QueryParser,
 } from './request/query.js'
 import type { Shown } from './request/read-only-fields.js'
-import { applyRequestTimeout } from './request/request-headers.js'
+import { beginAction, applyRequestTimeout } from './request/request-headers.js'
 import { retryWithPastExpiry } from './request/retries.js'
 import { SafetyParameters } from './request/safety-parameters.js'
 import { type Answer, answerOf, type Route } from './route.js'
@@ -129,6 +129,7 @@ export class Endpoint {
   #authorize(call: Call): Promise<void> | null {
     // The timeout is set first, because authentication may already have to wait for the leader.
     applyRequestTimeout(call)
+    beginAction(call)
     return authorize(call, this.route)
   }
 

@@ -18,6 +18,11 @@ export const requestHeaders = {
       'Makes a retry safe: the same key gets the same answer. By default a key is kept for 24 hours, but only while it is among the newest 1,000,000.',
     schema: { type: 'string', minLength: 1, maxLength: 255 },
   },
+  'IPAM-Action-Id': {
+    description:
+      'Joins the requests that one user sends with this id into one action, which has one row in the history and one undo.',
+    schema: { type: 'string', minLength: 1, maxLength: 255 },
+  },
   'If-Match': text('Only if the entity still has this ETag.'),
   'If-None-Match': text('Only if the entity no longer has this ETag.'),
   'Last-Event-ID': text('Resumes after this event; wins over `after`.'),
@@ -36,6 +41,9 @@ export const answerHeaders = {
   'Content-Language': text('The language of the messages.'),
   'IPAM-Warnings': text('`warnings` as JSON, if the body has no place for them.'),
   'IPAM-Original-Revision': whole('For a repeated Idempotency-Key: the revision of its first use.'),
+  'IPAM-Action-Revision': whole(
+    "A revision of the request's action, by which to undo it. Absent if the request changed nothing.",
+  ),
   'IPAM-Reason': text('The error code.'),
   'IPAM-Why': text('`why` and the refused `value` as JSON, as the body has no place for them.'),
   'Retry-After': whole('Seconds to wait, if trying again may help.'),

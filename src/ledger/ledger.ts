@@ -24,6 +24,7 @@ import type {
   PoolFigures,
   Vrf,
 } from './core/entities.js'
+import { recordAction } from './core/history/record-action.js'
 import { storeIdempotentOutcome } from './core/idempotency.js'
 import type { Outcome } from './core/outcomes.js'
 import type { ClusterIdentity, LedgerImage, LedgerRows } from './core/ports.js'
@@ -383,6 +384,7 @@ export class Ledger {
     // log must then leave the same state as `refuseAsBug` did originally.
     if (!decision.ok && decision.refusal.code === 'internal-error')
       return this.#internalError(request, { revision, timeMs })
+    if (decision.ok) recordAction(context, request)
     let outcome: Outcome = decision.ok
       ? { revision, originalRevision: revision, ok: true, result: decision.result }
       : { revision, originalRevision: revision, ok: false, refusal: decision.refusal }

@@ -2,7 +2,7 @@
 // arrival, and again against the current state at each read and when its command is applied.
 
 import type { Authenticated } from '../auth/index.js'
-import { GatewayError, type ReadContext, type SubmitContext } from '../gateway/index.js'
+import { GatewayError, type SubmitContext } from '../gateway/index.js'
 import {
   type Command,
   type IdempotencyKey,
@@ -23,8 +23,10 @@ import { SearchIndexBusyError } from '../store/index.js'
 import { isSessionOver } from './access/stored-password.js'
 import { type ImportRun, runsImport } from './addresses/hosts/import-steps.js'
 import { MemberImports } from './addresses/hosts/member-imports.js'
+import { LINEARIZABLE, LOCAL_READ } from './consistency.js'
 import type { DryRun } from './dry-run.js'
 import type { OpenSink } from './history/changes/watch-hub.js'
+import { RequestAction } from './history/request-action.js'
 import type { MemoryReservation } from './memory-budget.js'
 import { Refused, replayedFrom } from './refusals.js'
 import type { Service } from './service.js'
@@ -46,16 +48,6 @@ export type Client = {
   keepsRows?(sample: unknown, count: number): void
 }
 
-/** How fresh a read must be. */
-export type Consistency = Omit<ReadContext, 'timeoutMs'>
-export const LINEARIZABLE: Consistency = {
-  level: 'linearizable',
-  freshnessMs: null,
-  minRevision: 0,
-}
-/** Reads this node's state without contacting the leader, so the result may be stale. */
-export const LOCAL_READ: Consistency = { level: 'none', freshnessMs: null, minRevision: 0 }
-
 const USER_AGENT_CHARS_MAX = 256
 /** The actor recorded in history for unauthenticated requests. */
 const ANONYMOUS = 'system'
@@ -73,6 +65,7 @@ export class Access {
   activity: string | null = null
   /** Set while a dry run has its turn. */
   rehearsal: DryRun | null = null
+  readonly action: RequestAction
   /** Caches the filtered view until the caller's rights change or a snapshot replaces the store's `reads`. */
   #scope: { readonly visibility: Visibility; readonly view: View; readonly reads: Reads } | null =
     null
@@ -84,7 +77,9 @@ export class Access {
     readonly client: Client,
     /** How long each read or command may take. */
     public timeoutMs: number,
-  ) {}
+  ) {
+    this.action = new RequestAction(service)
+  }
 
   /** This node's current state, filtered for the caller. It may be stale unless `read` has just been awaited. */
   get view(): View {
@@ -198,8 +193,9 @@ export class Access {
     const { timeoutMs } = this
     const permission = this.#permissionToSend()
     const [origin, principal] = [this.#origin(), this.#principal(permission)]
-    const context = { origin, principal, idempotency, timeoutMs, version }
+    const context = { origin, principal, idempotency, timeoutMs, version, action: this.action.link }
     const outcome = this.#record(await this.#propose(command, context))
+    if (this.rehearsal === null) this.action.note(outcome)
     activities.switchTo(this.activity)
     return this.#redactOutcome(outcome, replayedFrom(outcome) !== null)
   }

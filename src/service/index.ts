@@ -88,13 +88,10 @@ export {
   usesStoredPassword,
 } from './access/sign-in.js'
 export { dependsOnProvider } from './access/stored-password.js'
-export {
-  type Access,
-  type Caller,
-  type Client,
-  type Consistency,
-  LINEARIZABLE,
-  LOCAL_READ,
+export type {
+  Access,
+  Caller,
+  Client,
 } from './access.js'
 export {
   allocationAt,
@@ -141,6 +138,7 @@ export type { SecretChange } from './cluster/secret-change.js'
 export { secretChangeOf, secretNames, secretSteps } from './cluster/secret-change.js'
 export type { Upgrade } from './cluster/upgrade.js'
 export { describeHold, upgradeOf, warnOfLastHold } from './cluster/upgrade.js'
+export { type Consistency, LINEARIZABLE, LOCAL_READ } from './consistency.js'
 export {
   type DecisionQuestion,
   type DhcpDecision,

@@ -2,8 +2,9 @@
 // hold up Raft. A request never joins a read that was already sent: that read may predate a write which its sender saw.
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import { GatewayError } from '../gateway/index.js'
-import { type Access, LINEARIZABLE, LOCAL_READ } from './access.js'
+import type { Access } from './access.js'
 import { peerTimeoutMs } from './cluster/peer-timeout.js'
+import { LINEARIZABLE, LOCAL_READ } from './consistency.js'
 import type { Service } from './service.js'
 import type { View } from './view.js'
 

@@ -24,8 +24,10 @@ import { prepareStretches } from './load-claims.js'
 import type { Database } from './open.js'
 import { PlainTables } from './records/record-table.js'
 import { Savepoint, sqlSavepoint, type UndoScope } from './savepoint.js'
+import { ActionTable } from './tables/action-rows.js'
 import { SqliteAlertRows } from './tables/alert-rows.js'
 import { SqliteCatalogueRows } from './tables/catalogue-rows.js'
+import { revisionOf } from './tables/change-encoding.js'
 import { ChangeRows } from './tables/change-rows.js'
 import { ClaimRows } from './tables/claim-rows.js'
 import { DeletionRows } from './tables/deletion-rows.js'
@@ -56,6 +58,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly jobs: SqliteJobRows
   readonly imports: SqliteImportRows
   readonly sources: SourceTable
+  readonly actions: ActionTable
   readonly holders: SqliteHolderRows
   readonly names: SqliteNameRows
   readonly dhcp: SqliteDhcpRows
@@ -91,6 +94,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.jobs = new SqliteJobRows(db)
     this.imports = new SqliteImportRows(db)
     this.sources = new SourceTable(db)
+    this.actions = new ActionTable(db)
     this.personal = new SqlitePersonalRows(db, { webhooks: this.webhooks, jobs: this.jobs })
     this.holders = new SqliteHolderRows(db)
     this.names = new SqliteNameRows(db)
@@ -307,7 +311,10 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   }
 
   pruneChanges(slice: PruneBatch): number {
-    return this.#changes.prune(slice)
+    const count = this.#changes.prune(slice)
+    // The revision of the last deleted change may have further changes, so it keeps its row.
+    if (count > 0) this.actions.deleteBefore(revisionOf(this.state.anchorPosition))
+    return count
   }
 
   pruneIdempotency(slice: PruneBatch): number {

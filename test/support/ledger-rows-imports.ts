@@ -9,6 +9,8 @@ import type { WithRows } from './ledger-rows-samples.js'
 export function importRow(set: Partial<Import> = {}): Import {
   return {
     source: null,
+    rowCount: null,
+    isCopy: false,
     ...{ uid: 'a', userId: null, name: null, about: '{}', state: 'planned' },
     ...{ partCount: 1, filled: 1, stepCount: 0, part: 0, step: 0, taken: 0, refused: 0 },
     ...{ made: 0, kept: 0, actor: 'ann', actorId: null, clientAddress: null },

@@ -20,6 +20,7 @@ import type {
   SessionState,
   Sighting,
 } from '../../src/ledger/index.js'
+import { MemoryActionRows } from './memory-action-rows.js'
 import { memoryDhcpRows } from './memory-dhcp-rows.js'
 import { MemoryExpiryRows } from './memory-expiry-rows.js'
 import { MemoryHolderRows } from './memory-holder-rows.js'
@@ -63,6 +64,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
   readonly webhooks = new MemoryWebhookRows(id => this.hasUser(id))
   readonly jobs = new MemoryJobRows(id => this.hasUser(id))
   readonly sources = new MemorySourceRows()
+  readonly actions = new MemoryActionRows()
   readonly imports = new MemoryImportRows(this.sources)
   readonly holders = new MemoryHolderRows(() => this.tables.holders)
   readonly dhcp = memoryDhcpRows(
@@ -276,7 +278,9 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
   }
 
   pruneChanges(slice: PruneBatch): number {
-    return this.tables.changes.splice(0, countToPrune(this.tables.changes, slice)).length
+    const pruned = this.tables.changes.splice(0, countToPrune(this.tables.changes, slice))
+    this.actions.deleteBefore(pruned.at(-1)?.revision ?? 0)
+    return pruned.length
   }
 
   pruneIdempotency(slice: PruneBatch): number {
@@ -336,8 +340,10 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     const restorePlain = this.savePlain()
     const restoreReservations = this.saveReservations()
     const restoreEnds = this.ends.save()
+    const actions = new Map(this.actions.map)
     if (run()) return
     this.tables = before
+    this.actions.map = actions
     restorePlain()
     restoreReservations()
     restoreEnds()

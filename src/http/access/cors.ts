@@ -13,6 +13,7 @@ const ALLOWED_HEADERS = [
   'Idempotency-Key',
   'If-Match',
   'If-None-Match',
+  'IPAM-Action-Id',
   'Last-Event-ID',
   'Request-Timeout',
   'X-Request-Id',

@@ -96,6 +96,8 @@ export function commonHeaders(
     // -1 means that the route set no revision.
     String(call.access.revision < 0 ? view.appliedIndex() : call.access.revision),
   )
+  const { revision: actionRevision } = call.access.action
+  if (actionRevision !== null) headers.push('IPAM-Action-Revision', String(actionRevision))
   if (cacheControl !== null) headers.push('Cache-Control', cacheControl)
   if (call.surface.localizesMessages)
     headers.push('Content-Language', call.language, 'Vary', 'Accept-Language')

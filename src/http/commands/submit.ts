@@ -101,6 +101,7 @@ export function replay(call: Call, stored: Outcome): CommandResult {
   const { originalRevision } = stored
   if (stored.ok) {
     call.access.warn(stored.warnings)
+    call.access.action.note(stored)
     return { result: stored.result, headers: replayHeaders(originalRevision) }
   }
   const isReused = stored.refusal.code === 'idempotency-key-reused'

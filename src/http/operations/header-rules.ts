@@ -14,7 +14,7 @@ export function requestHeadersOf(route: Route, surface: Surface): RequestHeader[
   const isOpen = route.permission === 'open'
   return [
     ...when(!isOpen, 'Request-Timeout'),
-    ...when(!isOpen && route.method !== 'GET', 'Idempotency-Key'),
+    ...when(!isOpen && route.method !== 'GET', 'Idempotency-Key', 'IPAM-Action-Id'),
     ...when(route.conditional, 'If-Match'),
     ...when(supportsIfNoneMatch(route), 'If-None-Match'),
     ...(route.takes ?? []),
@@ -38,7 +38,7 @@ export function answerHeadersOf(route: Route, surface: Surface, status: number):
     ...when(files !== undefined, 'Content-Disposition'),
     ...(route.sends ?? []),
     ...when(isWrite && warnsInHeader, 'IPAM-Warnings'),
-    ...when(isWrite, 'IPAM-Original-Revision'),
+    ...when(isWrite, 'IPAM-Original-Revision', 'IPAM-Action-Revision'),
     ...commonHeadersOf(surface),
   ]
 }
@@ -50,6 +50,8 @@ export function errorHeadersOf(surface: Surface): AnswerHeader[] {
     'Retry-After',
     'WWW-Authenticate',
     'IPAM-Original-Revision',
+    // A request with several commands may fail after the first.
+    'IPAM-Action-Revision',
     ...commonHeadersOf(surface),
   ]
 }

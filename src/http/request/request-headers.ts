@@ -33,6 +33,14 @@ export function applyRequestTimeout(call: Call): void {
   call.access.timeoutMs = Math.max(0, call.timeoutMs - waitedMs)
 }
 
+/** Makes the request's commands one action, which IPAM-Action-Id may join to earlier requests. @throws ApiError 400 */
+export function beginAction(call: Call): void {
+  const id = call.header('ipam-action-id') ?? null
+  if (id !== null && !VISIBLE_ASCII.test(id))
+    throw invalidValueError('IPAM-Action-Id', id, 'it must be 1 to 255 visible ASCII characters')
+  call.access.action.begin(id)
+}
+
 /** Parses seconds, fractions allowed. @returns null if the header is absent @throws ApiError 400 */
 export function timeoutMsOf(header: string | string[] | undefined): number | null {
   if (header === undefined) return null

@@ -36,6 +36,7 @@ import { expiryCutoffAt } from './expiry-grace.js'
 import type { CommandTable } from './feature.js'
 import type { Change } from './history/change.js'
 import { outdateGroups } from './history/outdated-groups.js'
+import type { BackgroundAction } from './history/record-action.js'
 import type { HostChanges } from './hosts/host-changes.js'
 import type { ClusterIdentity, LedgerRows } from './ports.js'
 import type { ReadBudget } from './read-budget.js'
@@ -89,6 +90,8 @@ export class CommandContext {
   isReverting = false
   /** The revision that the running transaction undoes, if any. */
   undoes: number | null = null
+  /** Set by a batch of an import or a job, whose revisions form one action. */
+  backgroundAction: BackgroundAction | null = null
   /** Set in an undo: whether the grant is part of the state to which the undo returns, and so must not be cut. */
   isSparedByUndo: ((grant: Grant) => boolean) | null = null
   /** Cache of earlier entries: revision → allocation id → its last Change in that entry. */

@@ -8,6 +8,7 @@ import type { AnyCommandOf, Step } from '../declarations/command.js'
 import type { Descriptions } from '../features/descriptions.js'
 import type { Principal } from './access/identity.js'
 import type { Origin } from './entities.js'
+import type { ActionLink } from './history/action-revision.js'
 
 type AnyCommand = AnyCommandOf<Descriptions>
 type AnyStep = AnyCommandOf<{
@@ -46,4 +47,6 @@ export type Request = {
   readonly principal: Principal | null
   readonly idempotency: IdempotencyKey | null
   readonly command: Command
+  /** Absent if the request joins no action. */
+  readonly action?: ActionLink
 }

@@ -42,6 +42,7 @@ import type {
   PendingPoolDeletion,
   Vrf,
 } from './entities.js'
+import type { ActionRows } from './history/action-revision.js'
 import type { Change } from './history/change.js'
 import type { Outcome } from './outcomes.js'
 import type { StoredReference } from './references/reference-index.js'
@@ -133,6 +134,7 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   readonly jobs: JobRows
   readonly imports: ImportRows
   readonly sources: SourceRows
+  readonly actions: ActionRows
   readonly holders: HolderRows
   readonly names: NameRows
   readonly dhcp: DhcpRows

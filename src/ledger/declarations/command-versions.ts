@@ -296,3 +296,6 @@ export const RETRY_QUERY_VERSION = 21
 
 /** From this version, a membership change that waits for a replacement names the new node. */
 export const NAMED_SUCCESSOR_VERSION = 21
+
+/** From this version, the ledger records which revisions form one action, such as an import or a bulk edit. */
+export const ACTION_VERSION = 21

@@ -142,6 +142,14 @@ export const commentedTypes = resourceTypes.only('region', 'host')
 /** Notification channels, stored by name. */
 export const notificationChannels = new NameCodes('channel', ['in_app'])
 
+/** What joins the revisions of an action. */
+export const actionKinds = new NameCodes('kind of action', [
+  'requests',
+  'undo',
+  'import',
+  'import-undo',
+])
+
 /** `filling`: some parts of the import have yet to be stored. */
 export const importStates = new NameCodes('state of an import', [
   'filling',

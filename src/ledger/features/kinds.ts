@@ -7,6 +7,7 @@ import { SiteChange } from '../core/catalogue/site-changes.js'
 import { Range } from '../core/claims/range.js'
 import { Reservation } from '../core/claims/reservation.js'
 import { Network, NumberPool, OutsideNetwork, Vrf } from '../core/entities.js'
+import { ActionRevision } from '../core/history/action-revision.js'
 import type { RecordDescription, RecordOf, WithoutSecrets } from '../declarations/record.js'
 import type { RecordRows } from '../declarations/rows.js'
 import { Alert } from './alerts/entities.js'
@@ -69,6 +70,7 @@ export const kinds = {
   imports: Import,
   importParts: ImportPart,
   sources: Source,
+  actionRevisions: ActionRevision,
 }
 
 /** The type of a record's primary key, which is its first field. */

@@ -1,8 +1,9 @@
 // What a node's DHCP server did with a packet, and why.
 
 import type { MemberDhcp } from '../../ledger/index.js'
-import { type Access, LOCAL_READ } from '../access.js'
+import type { Access } from '../access.js'
 import { peerTimeoutMs } from '../cluster/peer-timeout.js'
+import { LOCAL_READ } from '../consistency.js'
 import type { ExplainedOffer, SupposedClient, SupposedState } from './dhcp-explanation.js'
 import { mayHaveFailed, type NodeDecision, PACKET_SPREAD_MS, packetsOf } from './dhcp-packets.js'
 

@@ -154,11 +154,12 @@ export async function storePlan(
   key: IdempotencyKey | null,
 ): Promise<StoredPlan> {
   const upload = key && { key: key.scopeHash, plan: plan.parts.digest }
-  const create = createCommand(
-    upload === null ? plan : { ...plan, about: { ...plan.about, upload } },
-  )
-  const { version } = plan.parts
   const { access } = uploader
+  const create = {
+    ...createCommand(upload === null ? plan : { ...plan, about: { ...plan.about, upload } }),
+    ...(access.action.isRecorded && titleFieldsOf(plan.about)),
+  }
+  const { version } = plan.parts
   // A repeated upload that is stored already needs no room.
   if (key === null || access.storedOutcome(key) === null)
     await requireDiskRoom(access.service, create.uid, plan.parts.bytes)
@@ -187,6 +188,11 @@ export function planOfEarlierTry(access: Access, key: IdempotencyKey): StoredPla
   if (!outcome.ok) throw new Refused(outcome.refusal, replayedFrom(outcome))
   const { uid, state } = importWithKey(access, key.scopeHash)
   return state === 'filling' ? null : { uid, replayedFrom: outcome.originalRevision }
+}
+
+function titleFieldsOf({ counts, targets }: ImportMetadata): { rowCount: number; isCopy: boolean } {
+  const rowCount = counts.flat().reduce((sum, count) => sum + count, 0)
+  return { rowCount, isCopy: targets !== undefined }
 }
 
 function createCommand({ name, about, parts, source }: Plan) {

@@ -96,6 +96,7 @@ function scopedReads(visibility: Visibility): Reads {
     }),
     personal: closedBut(visibility, {}),
     jobs: closedBut(visibility, {}),
+    actions: closedBut(visibility, {}),
   }
   return reads
 }

@@ -1,6 +1,11 @@
 // Encodes a request as a log entry: a format byte, then compact arrays. A format never changes; a new layout gets a new
 // number, and old ones stay readable as long as a log may contain them.
-import { COMMAND_VERSION, type IdempotencyKey, type Request } from '../../ledger/index.js'
+import {
+  type ActionLink,
+  COMMAND_VERSION,
+  type IdempotencyKey,
+  type Request,
+} from '../../ledger/index.js'
 import { decodeCommand, encodeCommand } from './command-codec.js'
 import { FieldReader } from './field-reader.js'
 import { packWithFormat, unpackWithFormat } from './packed.js'
@@ -9,6 +14,8 @@ import { principalFields, readPrincipal } from './principal-codec.js'
 const REQUEST_FORMAT = 1
 /** Format 1 with the principal (the authenticated caller) appended. */
 const PRINCIPAL_FORMAT = 2
+/** Format 1 with the principal or null appended, and then the action's id or the revision that the request continues. */
+const ACTION_FORMAT = 3
 
 /**
  * Also validates the request, so a bad value is rejected here instead of halting every node when it is applied.
@@ -30,14 +37,19 @@ export function encodeRequest(request: Request): Uint8Array {
     idempotency === null ? null : [idempotency.scopeHash, idempotency.requestHash],
     encodeCommand(command),
   ]
-  const { principal } = request
-  if (principal !== null) fields.push(principalFields(principal))
+  const { principal, action } = request
+  const format = formatOf(request)
+  if (format !== REQUEST_FORMAT) fields.push(principal && principalFields(principal))
+  if (action !== undefined) fields.push('id' in action ? action.id : action.afterRevision)
   // Reading the fields back validates them.
   readRequest(fields)
   // Copied out of Node's buffer pool: a request stays in the log for a long time, and would pin the whole slab.
-  return new Uint8Array(
-    packWithFormat(principal === null ? REQUEST_FORMAT : PRINCIPAL_FORMAT, fields),
-  )
+  return new Uint8Array(packWithFormat(format, fields))
+}
+
+function formatOf({ principal, action }: Request): number {
+  if (action !== undefined) return ACTION_FORMAT
+  return principal === null ? REQUEST_FORMAT : PRINCIPAL_FORMAT
 }
 
 /** Requests decoded before they were appended to the log, keyed by buffer identity. */
@@ -60,7 +72,8 @@ export function decodeRequest(bytes: Uint8Array): Request {
     decodedEarly.delete(bytes)
     return cached
   }
-  const format = bytes[0] === PRINCIPAL_FORMAT ? PRINCIPAL_FORMAT : REQUEST_FORMAT
+  const first = bytes[0]
+  const format = first === PRINCIPAL_FORMAT || first === ACTION_FORMAT ? first : REQUEST_FORMAT
   return readRequest(unpackWithFormat(format, bytes, 'A request in the log'))
 }
 
@@ -85,10 +98,17 @@ function readRequest(values: unknown): Request {
     },
     idempotency: readIdempotency(fields.raw()),
     command: decodeCommand(fields.raw()),
-    principal: fields.hasMore() ? readPrincipal(fields.fields('A principal')) : null,
+    principal:
+      fields.hasMore() && !fields.skipNull() ? readPrincipal(fields.fields('A principal')) : null,
   }
+  const action = fields.hasMore() ? readActionLink(fields.raw()) : null
   fields.end()
-  return request
+  return action === null ? request : { ...request, action }
+}
+
+function readActionLink(value: unknown): ActionLink {
+  const fields = new FieldReader([value], "A request's action")
+  return typeof value === 'string' ? { id: fields.text() } : { afterRevision: fields.count() }
 }
 
 function readIdempotency(value: unknown): IdempotencyKey | null {

@@ -17,6 +17,7 @@ import { zoneKeys0017 } from './0017-zone-keys.js'
 import { siteChanges0018 } from './0018-site-changes.js'
 import { sources0018 } from './0018-sources.js'
 import { webhooks0018 } from './0018-webhooks.js'
+import { actions0019, actions0019Reverse } from './0019-actions.js'
 import { formerGateways0019Reverse } from './0019-former-gateways.js'
 import { holderRequests0019, holderRequests0019Reverse } from './0019-holder-requests.js'
 import { loginTokens0019, loginTokens0019Reverse } from './0019-login-tokens.js'
@@ -65,7 +66,7 @@ const steps: readonly string[] = [
   `${troubles0016}${recordData0016}${keys0016}${leases0016}${otherMacs0016}${hostServers0016}`,
   zoneKeys0017,
   `${siteChanges0018}${webhooks0018}${sources0018}`,
-  `${loginTokens0019}${holderRequests0019}${netboxFields0019}`,
+  `${loginTokens0019}${holderRequests0019}${netboxFields0019}${actions0019}`,
 ]
 
 export const SCHEMA_VERSION = steps.length
@@ -76,6 +77,7 @@ export const SCHEMA_VERSION = steps.length
  */
 const reverses: Readonly<Record<number, readonly Reverse[]>> = {
   19: [
+    actions0019Reverse,
     netboxFields0019Reverse,
     holderRequests0019Reverse,
     formerGateways0019Reverse,

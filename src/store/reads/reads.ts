@@ -3,6 +3,7 @@
 // 10.X.Y.0/24 network, where X identifies the country; its allocations are called hosts.
 
 import type {
+  ActionReads,
   Address,
   AddressRange,
   Alert,
@@ -313,6 +314,7 @@ export interface Reads
   readonly personal: PersonalReads
   readonly webhooks: WebhookReads
   readonly jobs: JobReads
+  readonly actions: ActionReads
   readonly imports: ImportReads
   readonly sources: SourceReads
   inNetworks(ids: readonly number[]): NetworkSetReads

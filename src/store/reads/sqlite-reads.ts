@@ -72,6 +72,7 @@ export class SqliteReads extends AlertPages implements Reads {
   readonly jobs: SqliteJobReads
   readonly imports: SqliteImportReads
   readonly sources: SourceReads
+  readonly actions: Reads['actions']
   readonly regions: SqliteRegionReads
   readonly inNetworks: Reads['inNetworks']
   readonly holderPage: Reads['holderPage']
@@ -103,6 +104,7 @@ export class SqliteReads extends AlertPages implements Reads {
     this.jobs = new SqliteJobReads(db)
     this.imports = new SqliteImportReads(db)
     this.sources = sqliteSourceReads(db)
+    this.actions = dependencies.ledger.rows.actions
     this.#state = dependencies.state
     this.personal = new SqlitePersonalReads(db)
     this.regions = new SqliteRegionReads(db, dependencies.ledger)

@@ -111,7 +111,7 @@ const tables: readonly Table[] = [
 
 /** The tables that grow with the history. The key of each is one integer. */
 const slicedTables: readonly Table[] = [
-  ...tables.filter(({ name }) => name.startsWith('past_') || name === 'delivery_attempts'),
+  ...tables.filter(({ name }) => /^(past_|delivery_attempts$|action_revisions$)/.test(name)),
   { name: 'network_changes', columns: 'position, network_id', startKey: NUMBER_START_KEY },
 ]
 const liveTables = tables.filter(table => table !== HISTORY && !slicedTables.includes(table))

@@ -1,8 +1,8 @@
 // Commands for importing a file. The planned changes ("steps") are uploaded in parts, then applied by the leader.
 
 import { type AnyCommandOf, command, since } from '../../declarations/command.js'
-import { SOURCE_VERSION } from '../../declarations/command-versions.js'
-import { count, maybe, optional, text } from '../../declarations/field.js'
+import { ACTION_VERSION, SOURCE_VERSION } from '../../declarations/command-versions.js'
+import { count, flag, maybe, optional, text } from '../../declarations/field.js'
 import { part } from '../../declarations/record.js'
 import { SourceRun } from '../sources/entities.js'
 import type { Import } from './entities.js'
@@ -49,6 +49,8 @@ export const importCommands = {
     stepCount: count,
     ...partContent,
     source: since(SOURCE_VERSION, optional(part(SourceRun))),
+    rowCount: since(ACTION_VERSION, optional(count)),
+    isCopy: since(ACTION_VERSION, optional(flag)),
   }),
   /** Adds the part with the number `part`, unless it already exists. */
   'import.fill': command(181, 7, 'update', { uid: text, part: count, ...partContent }),

@@ -4,6 +4,7 @@ import { Narrowing } from '../../core/access/entities.js'
 import {
   addedLater,
   count,
+  flag,
   maybe,
   notInHistory,
   oneOf,
@@ -62,6 +63,9 @@ export const Import = record({
   apiTokenId: addedLater(notInHistory(maybe(count)), () => null),
   /** null unless it is the run of a source. The `id` of a new source is filled in when the import is applied. */
   source: addedLater(maybe(part(SourceRun)), () => null),
+  /** These two are for the title of its action. The number of the file's rows is null before command version 21. */
+  rowCount: addedLater(maybe(count), () => null),
+  isCopy: addedLater(flag, () => false),
 })
 export type Import = RecordOf<typeof Import>
 

@@ -21,6 +21,7 @@ import { countRefusedSteps } from '../sources/sources.js'
 import { isChangedBack, subjectOf } from './changed-back.js'
 import { PART_STEPS_MAX } from './commands.js'
 import { type Import, type ImportPart, partId } from './entities.js'
+import { actionOfImport } from './import-action.js'
 import { runImportStep } from './import-steps.js'
 import { undoImportStep } from './import-undo.js'
 import { parseSteps, parseUndoRecords, undoRecordsText } from './part-text.js'
@@ -77,6 +78,7 @@ export function advanceImport(
   const userAgent = `${current.state === 'undoing' ? 'undo of ' : ''}import ${uid}${file}`
   const userIdField = actorId === null ? {} : { userId: actorId }
   context.actFor({ actor, clientAddress, userAgent, ...userIdField })
+  context.backgroundAction = actionOfImport(context, current)
   if (rights?.permits('update') === false) context.rights = rights
   if (author !== null) {
     context.rights = author

@@ -25,6 +25,7 @@ import {
   PART_CHARACTERS_MAX,
 } from './commands.js'
 import { type Import, type ImportState, partId } from './entities.js'
+import { actionOfImport } from './import-action.js'
 import { hasEffects, importsToDrop, isRunning } from './import-budget.js'
 import { noExceptions } from './steps.js'
 
@@ -76,6 +77,8 @@ export function createImport(context: CommandContext, command: Command<'import.c
     revision,
     ...tokenOf(context),
     source,
+    rowCount: command.rowCount ?? null,
+    isCopy: command.isCopy ?? false,
   })
   return done()
 }
@@ -123,6 +126,7 @@ function beginPlanned(context: CommandContext, found: Import): Decision {
 function beginRun(context: CommandContext, found: Import, run: SourceRun): Decision {
   const refused = checkMayBegin(context, run)
   if (refused !== null) return refused
+  context.backgroundAction = actionOfImport(context, found)
   const { id } = recordRun(context, run, found)
   return beginPlanned(context, { ...found, source: { ...run, id } })
 }

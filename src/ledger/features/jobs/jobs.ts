@@ -88,6 +88,8 @@ function tagBatch(context: CommandContext, job: TagJob, count: number): (string 
     return items.map(() => NOT_PERMITTED)
   const { username: actor, id: userId } = user
   context.actFor({ actor, userId, clientAddress: null, userAgent: null })
+  // A client's action id cannot be the same, because it has no spaces.
+  context.backgroundAction = { kind: 'requests', uid: `job ${job.id}`, userId }
   return untilBatchIsFull(context, items, ({ id }) => tagResource(context, job, id))
 }
 
