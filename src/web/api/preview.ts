@@ -4,7 +4,12 @@ import { loadWording, type Refusal, refusalOf } from './refusal'
 import { urlOf, type Write } from './request'
 import { distinct, type Warning } from './warnings'
 
-export type Preview = { readonly warnings: readonly Warning[]; readonly refusal?: Refusal }
+export type Preview = {
+  readonly warnings: readonly Warning[]
+  readonly refusal?: Refusal
+  /** The body that the write would be answered with. Only `previewOfOne` gives it. */
+  readonly answer?: object
+}
 
 export const EMPTY_PREVIEW: Preview = { warnings: [] }
 
@@ -23,7 +28,7 @@ const TEMPORARY_STATUSES = new Set([401, 408, 429])
 export async function previewOf(writes: readonly Write[], signal?: AbortSignal): Promise<Preview> {
   const warnings: Warning[] = []
   for (const write of writes) {
-    const preview = await ask(write, signal).catch(() => EMPTY_PREVIEW)
+    const preview = await previewOfOne(write, signal)
     if (preview.refusal) return preview
     warnings.push(...preview.warnings)
   }
@@ -31,6 +36,10 @@ export async function previewOf(writes: readonly Write[], signal?: AbortSignal):
   if (warnings.length > 0) await loadWording().catch(() => null)
   return { warnings: distinct(warnings) }
 }
+
+/** As `previewOf`, for a caller that also needs the answer. */
+export const previewOfOne = (write: Write, signal?: AbortSignal): Promise<Preview> =>
+  ask(write, signal).catch(() => EMPTY_PREVIEW)
 
 /** @returns the preview, or an empty one if it takes too long */
 export const withinPatience = (preview: Promise<Preview>): Promise<Preview> =>
@@ -44,7 +53,7 @@ async function ask({ ifMatch, ...write }: Write, signal?: AbortSignal): Promise<
   const url = urlOf({ ...write, path: `/dry-run${write.path}` })
   const response = await fetch(url, { ...requestInitOf(write, ifMatch), signal: signal ?? null })
   const body = await response.json()
-  if (response.ok) return { warnings: body.warnings ?? [] }
+  if (response.ok) return { warnings: body.warnings ?? [], answer: body }
   return isRefusalOfWrite(response)
     ? { warnings: [], refusal: await refusalOf(response, body) }
     : EMPTY_PREVIEW

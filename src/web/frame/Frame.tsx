@@ -9,6 +9,7 @@ import { t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { Notice } from '../ui/Notice'
 import { Warnings } from '../ui/Warnings'
+import { UndoDialog } from '../undo/UndoDialog'
 import { ClusterState } from './ClusterState'
 import { ConnectionBanner } from './ConnectionBanner'
 import { HelpLink } from './HelpLink'
@@ -36,6 +37,7 @@ export function Frame({ children }: { readonly children: ReactNode }): ReactNode
       <Warnings />
       <main>{children}</main>
       <Notice />
+      <UndoDialog />
     </>
   )
 }
