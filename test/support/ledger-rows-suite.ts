@@ -2,6 +2,7 @@
 // Here `image()` returns what the ledger loads from the rows at startup.
 import type { Test } from 'tap'
 import type { Change, LedgerImage, Outcome } from '../../src/ledger/index.js'
+import { testActionRows } from './ledger-rows-actions.js'
 import { testAlertRows } from './ledger-rows-alerts.js'
 import { testCatalogueRows } from './ledger-rows-catalogue.js'
 import { testAllocations, testClaims, testDueClaims, testSavepoint } from './ledger-rows-claims.js'
@@ -59,6 +60,7 @@ export function testLedgerRows(t: Test, factory: RowsFactory): void {
   testWebhookRows(withRows)
   testJobRows(withRows)
   testHistory(withRows)
+  testActionRows(withRows)
   testSessions(withRows)
   testIdempotency(withRows)
   testSavepoint(withRows)

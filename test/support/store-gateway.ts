@@ -161,6 +161,7 @@ export class StoreGateway implements GatewayView {
       principal: context?.principal ?? null,
       idempotency: context?.idempotency ?? null,
       command,
+      ...(context?.action && { action: context.action }),
     })
     const index = this.store.appliedIndex() + 1
     const entry = { index, term: 1, kind: 'command', timeMs: this.timeMs, data } as const
