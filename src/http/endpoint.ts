@@ -129,7 +129,7 @@ export class Endpoint {
   #authorize(call: Call): Promise<void> | null {
     // The timeout is set first, because authentication may already have to wait for the leader.
     applyRequestTimeout(call)
-    beginAction(call)
+    if (this.route.method !== 'GET' && this.route.permission !== 'open') beginAction(call)
     return authorize(call, this.route)
   }
 
