@@ -67,7 +67,7 @@ export {
   oidcLabel,
   openOidcFlow,
 } from './access/oidc-sign-in.js'
-export { isOwnOf, requireManage } from './access/ownership.js'
+export { isOwnImport, isOwnOf, requireManage } from './access/ownership.js'
 export { refusedSignIn } from './access/provider-sign-in.js'
 export { rateLimitAddress } from './access/rate-limit-address.js'
 export {
@@ -221,7 +221,7 @@ export { changeSeenBy, isForEveryone } from './history/changes/readers.js'
 export { ANY_CHANGE } from './history/changes/search-changes.js'
 export type { WatchEnd, WatchSink } from './history/changes/watcher.js'
 export { undoRevision } from './history/undo/undo.js'
-export { readUndoOffers } from './history/undo/undo-offers.js'
+export { type ActionSample, readActionOffers, readUndoOffers } from './history/undo/undo-offers.js'
 export { historyStartMs, type PastOccupant, type Tenure, whoHad } from './history/who-had.js'
 export { freeKept } from './imports/free-kept.js'
 export { cancelMovedCloudReservations } from './imports/moved-reservations.js'

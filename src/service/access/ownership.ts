@@ -23,3 +23,8 @@ export function requireManage({ rights }: Access): void {
   if (rights === null || rights.permits('update') || rights.levelMax === 'manage') return
   throw new Refused({ code: 'not-granted', level: 'manage', what: 'any scope' })
 }
+
+/** Users have their own imports and admins have all. Anonymous callers have only imports that were created anonymously. */
+export function isOwnImport(access: Access, stored: Made): boolean {
+  return access.caller === null ? stored.userId === null : isOwnOf(access, stored)
+}

@@ -29,6 +29,14 @@ export function* iterateChangesOf(view: View, revision: number): Generator<Chang
   }
 }
 
+/** The latest revisions that undid the action or a part of it, without those that were undone in turn. */
+export function standingUndosOf({ reads }: View, firstRevision: number, limit: number): number[] {
+  return reads.actions
+    .undosOf(firstRevision, { limit })
+    .filter(undo => reads.actions.undosOf(undo.firstRevision, { limit: 1 }).length === 0)
+    .map(({ id }) => id)
+}
+
 /**
  * Returns a function that finds the id of the network that contains a reservation's address now. If there is none, it
  * gives the former network, for the step's refusal to name. It gives null if history does not tell the VRF.

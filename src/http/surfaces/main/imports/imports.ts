@@ -4,12 +4,12 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type Static, Type } from '@sinclair/typebox'
 import { type RowResult, results } from '../../../../import/index.js'
-import { IMPORTS_MAX, type Import as StoredImport } from '../../../../ledger/index.js'
+import { IMPORTS_MAX } from '../../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../../lib/index.js'
 import {
   cancelMovedCloudReservations,
   freeKept,
-  isOwnOf,
+  isOwnImport,
   planImport,
   Refused,
   rehearseUndo,
@@ -73,7 +73,9 @@ const listImports = defineRoute({
   reads: true,
   answers: { 200: { description: 'Your imports.', schema: listOf(Import) } },
   handle: call => {
-    const visible = call.view.reads.imports.newest().filter(stored => isVisible(call, stored))
+    const visible = call.view.reads.imports
+      .newest()
+      .filter(stored => isOwnImport(call.access, stored))
     const rendered = visible.map(stored =>
       writeImport(new ImportView(call.access, stored).present()),
     )
@@ -255,7 +257,7 @@ const deleteImport = defineRoute({
 async function applyOrUndo(call: Call, type: 'import.apply' | 'import.undo'): Promise<Answer> {
   await call.awaitRead()
   const stored = call.view.reads.imports.import(call.param('id'))
-  if (stored !== null && isVisible(call, stored)) {
+  if (stored !== null && isOwnImport(call.access, stored)) {
     if (type === 'import.apply') requireTargetsStillEmpty(call.access, stored)
     else await cancelMovedCloudReservations(call.access, stored)
   }
@@ -300,15 +302,10 @@ async function asIfUndone(call: Call): Promise<ImportView> {
   return new ImportView(access, stored, await withParseSlot(call.app, rehearse))
 }
 
-/** Users see their own imports and admins see all. Anonymous callers see only imports that were created anonymously. */
-function isVisible({ caller, access }: Call, stored: StoredImport): boolean {
-  return caller === null ? stored.userId === null : isOwnOf(access, stored)
-}
-
 /** @throws Refused import-not-found */
 export function findImport(call: Call, uid = call.param('id')): ImportView {
   const storedImport = call.view.reads.imports.import(uid)
-  if (storedImport !== null && isVisible(call, storedImport))
+  if (storedImport !== null && isOwnImport(call.access, storedImport))
     return new ImportView(call.access, storedImport)
   throw new Refused({ code: 'import-not-found', uid: uid.slice(0, 64) })
 }
