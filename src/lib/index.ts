@@ -1,4 +1,14 @@
 // Small helpers shared by at least two modules.
+export {
+  type ActionTitle,
+  type TitleFields,
+  type TitleKind,
+  type TitleVerb,
+  titleCodes,
+  titleKinds,
+  titleText,
+  titleVerbs,
+} from './action-titles.js'
 export { Activities, activities, type LongestActivity } from './activities.js'
 export { parseAsdot } from './asdot.js'
 export { AssertionError, assert, unreachable } from './assert.js'
@@ -181,7 +191,7 @@ export {
   storedFieldsOf,
   VID_MAX,
 } from './netbox-fields.js'
-export { NODE_REQUEST_HEADER } from './node-request.js'
+export { NODE_REQUEST_HEADER } from './cluster/node-request.js'
 export { omitUndefined } from './omit-undefined.js'
 export { orAborted } from './or-aborted.js'
 export { isMissingFile, pathExists } from './path-exists.js'

@@ -211,9 +211,13 @@ export { networksOverlapping } from './exports/narrowing.js'
 export { findOtherVrf } from './exports/other-vrfs.js'
 export type { ExportFilter, ExportSelection } from './exports/selection.js'
 export {
+  type Action,
   type ActionChange,
+  type ActionImport,
+  containsNetwork,
   inRevision,
   readActions,
+  readRevisions,
   restoresNetwork,
 } from './history/changes/actions.js'
 export { startPosition, WHOLE_REVISION } from './history/changes/position.js'

@@ -85,6 +85,9 @@ export { occupantMatcher, splitSearchWords } from './search-index/occupant-words
 export { beginningSpans, beginningTest } from './search-index/queries/partial-addresses.js'
 export type {
   AddressOrder,
+  ActionQuery,
+  ActionSample,
+  ActionSamples,
   AddressQuery,
   ChangeQuery,
   ChangeSubjectName,

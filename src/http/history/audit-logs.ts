@@ -12,7 +12,7 @@ import {
   type ChangeQuery,
   changeSeenBy,
   inRevision,
-  readActions,
+  readRevisions,
   readUndoOffers,
 } from '../../service/index.js'
 import { invalidValueError } from '../answer/api-error.js'
@@ -22,7 +22,7 @@ import { withSignal } from '../call-signal.js'
 import { vrfHistoryFilter } from '../lists/address-changes.js'
 import { pageFields, pageQueryParams, readPage, SIZE_DEFAULT } from '../lists/numbered-pages.js'
 import { dateOrTimeSchema, parsePeriodEndMs, parsePeriodStartMs } from '../request/dates.js'
-import { groupByParameter, revisionParameter } from './action-list.js'
+import { actionFilterOf, actionOfParameter, groupByParameter, revisionParameter } from './action-list.js'
 import { AuditEntry, withoutHiddenNetwork } from './audit-logs-entry.js'
 import {
   actionsForAuditName,
@@ -72,6 +72,7 @@ export const auditLogFilters = Type.Object({
     }),
   ),
   revision: revisionParameter('Only the changes of this revision.'),
+  action_of: actionOfParameter,
   before_revision: revisionParameter('Only the changes of earlier revisions.'),
   group_by: groupByParameter(
     'Lists whole revisions, each with at most five changes of a kind. `size` and the totals count revisions, and only up to the first of the next page. Get that page with `before_revision` instead of `page`. With `after_id`, they count back only to its revision.',
@@ -148,20 +149,20 @@ async function readRevisionPage(
     filter.fromRevision ?? 0,
     Math.floor(afterId / CHANGES_PER_REVISION),
   )
-  const { actions, hasMore } = await withSignal(call, signal =>
-    readActions(call.access, { ...filter, fromRevision, limit: size }, signal),
+  const { revisions, hasMore } = await withSignal(call, signal =>
+    readRevisions(call.access, { ...filter, fromRevision, limit: size }, signal),
   )
   const more = Number(hasMore)
-  const total = actions.length + more
+  const total = revisions.length + more
   return {
-    rows: actions.flat(),
+    rows: revisions.flat(),
     pagination: { page, size, total, pages: Math.min(total, 1 + more) },
     ...((hasMore || afterId > 0) && { total_is_minimum: true }),
   }
 }
 
 /** @throws ApiError 400 */
-function changeQueryOf(query: Static<typeof auditLogFilters>): ChangeFilter {
+export function changeQueryOf(query: Static<typeof auditLogFilters>): ChangeFilter {
   const { revision, before_revision: before } = query
   const isBeforeStricter = before !== undefined && before <= (revision ?? before)
   const { user_id = null, action, entity_type, network, start_date, end_date } = query
@@ -176,6 +177,7 @@ function changeQueryOf(query: Static<typeof auditLogFilters>): ChangeFilter {
         ? null
         : resolveNames('entity_type', entity_type, entitiesForAuditName, auditEntityNames),
     address: null,
+    ...actionFilterOf(query),
     ...(revision !== undefined && inRevision(revision)),
     ...(isBeforeStricter && { olderThan: { revision: before, n: 0 } }),
     ...(network === undefined ? {} : { within: requireCidr(network) }),
@@ -204,6 +206,6 @@ function resolveNames<Name>(
   return found
 }
 
-function bigintsAsNumbers(_key: string, value: unknown): unknown {
+export function bigintsAsNumbers(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? Number(value) : value
 }

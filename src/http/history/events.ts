@@ -4,12 +4,12 @@
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../ledger/index.js'
 import type { DhcpRule } from '../../lib/index.js'
-import { isForEveryone } from '../../service/index.js'
+import { type ActionChange, isForEveryone } from '../../service/index.js'
 import { stringOrNull } from '../answer/schema-parts.js'
 import { timestamp, wholeSeconds } from '../answer/timestamps.js'
 import { view } from '../answer/view.js'
 import { formatId, formatNumberId } from '../request/ids.js'
-import { type Headline, siteField } from './action-list.js'
+import { siteField } from './action-list.js'
 import { actionNames, allocatedRangeText, reservedRangeText } from './actions.js'
 import { dhcpDetails } from './dhcp-details.js'
 import { moveDetails } from './move-details.js'
@@ -26,7 +26,8 @@ const timeFields: ReadonlySet<string> = new Set([
   'ended_at',
 ])
 
-type Audited = Change & Partial<Pick<Headline, 'changeCount' | 'site' | 'title'>>
+/** With `group_by`, one change stands for its revision, and has the revision's title. */
+type Audited = ActionChange & { readonly changeCount?: number; readonly title?: string }
 
 export const AuditEntry = view<Audited, ReturnType<typeof subjectOf>>('AuditEntry', {
   timestamp: [Type.String(), ({ timeMs }) => timestamp(timeMs)],

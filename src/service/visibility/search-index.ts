@@ -29,6 +29,8 @@ export function scopedSearchIndex(
       inScope(scope => store.searchIndex.candidates({ ...query, scope }, signal)),
     changes: (query, signal) =>
       store.searchIndex.changes({ ...query, scope: visibility.visible }, signal),
+    actions: (query, signal) =>
+      store.searchIndex.actions({ ...query, scope: visibility.visible }, signal),
     periods: (query, signal) =>
       store.searchIndex.periods({ ...query, scope: visibility.visible }, signal),
     vrfsWithChanges: (address, signal) =>

@@ -3,6 +3,8 @@ import type { Allocation } from '../../ledger/index.js'
 import type { ChangeRow, Occupant } from '../reads/reads.js'
 import type { CandidateQuery, Candidates, ListingPage, ListingQuery } from './listing-queries.js'
 import type {
+  ActionQuery,
+  ActionSamples,
   AddressQuery,
   ChangeQuery,
   DayCount,
@@ -25,6 +27,7 @@ export type DayQuery = {
 }
 
 export type SearchIndexQuery =
+  | { readonly type: 'actions'; readonly query: ActionQuery }
   | { readonly type: 'addresses'; readonly query: AddressQuery }
   | { readonly type: 'candidates'; readonly query: CandidateQuery }
   | { readonly type: 'changes'; readonly query: ChangeQuery }
@@ -40,10 +43,11 @@ export type SearchIndexQuery =
 /** Whether the question needs only the occupants, and so does not wait for the index of history. */
 export function isSearch({ type, query }: SearchIndexQuery): boolean {
   if (type === 'periods') return query.isForSearch
-  return type !== 'changes' && type !== 'days' && type !== 'regionDays' && type !== 'vrfs'
+  return !['actions', 'changes', 'days', 'regionDays', 'vrfs'].includes(type)
 }
 
 export type Answers = {
+  actions: ActionSamples
   addresses: SearchIndexResult<Occupant>
   candidates: Candidates
   changes: SearchIndexResult<ChangeRow>

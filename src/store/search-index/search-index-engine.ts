@@ -19,15 +19,20 @@ import {
 } from './messages.js'
 import { OtherVrfIndex } from './other-vrf-index.js'
 import { AddressSearch } from './queries/address-search.js'
-import { ChangeSearch } from './queries/change-search.js'
+import { ActionSearch, type SampledPosition } from './queries/action-search.js'
+import type { RevisionSamples } from './queries/revision-samples.js'
+import { ChangeSearch, type SearchedHistory } from './queries/change-search.js'
 import { DaySearch } from './queries/day-search.js'
-import type { CancellationCheck } from './queries/found-ids.js'
+import type { CancellationCheck, FoundIds } from './queries/found-ids.js'
 import { HostSearch } from './queries/host-search.js'
 import { ListingSearch } from './queries/listing-search.js'
 import { PeriodSearch } from './queries/period-search.js'
 import { RegionDaySearch } from './queries/region-day-search.js'
 import { openSearchIndexDatabase } from './search-index-database.js'
 import type {
+  ActionQuery,
+  ActionSample,
+  ActionSamples,
   AddressQuery,
   ChangeQuery,
   HostQuery,
@@ -47,6 +52,7 @@ type Tables = {
   readonly updater: IndexUpdater
   readonly scope: ScopeTable
   readonly addresses: AddressSearch
+  readonly actions: ActionSearch
   readonly changes: ChangeSearch
   /** Daily counts of allocations and releases. */
   readonly days: DaySearch
@@ -138,13 +144,17 @@ export class SearchIndexEngine {
   #open(): Tables {
     const db = openSearchIndexDatabase(this.#path)
     const elsewhere = new OtherVrfIndex(db, this.#rows)
+    // The searches of the history use the in-memory database that the scope's table attaches.
+    const scope = new ScopeTable(db)
+    const changes = new ChangeSearch(db)
     return {
       db,
       elsewhere,
-      scope: new ScopeTable(db),
+      scope,
+      changes,
+      actions: new ActionSearch(db, this.#state, changes),
       updater: new IndexUpdater(db, { state: this.#state, rows: this.#rows, elsewhere }),
       addresses: new AddressSearch(db),
-      changes: new ChangeSearch(db),
       days: new DaySearch(db),
       hosts: new HostSearch(db),
       listing: new ListingSearch(db),
@@ -165,6 +175,8 @@ export class SearchIndexEngine {
   ): Answers[SearchIndexQuery['type']] {
     if ('scope' in question.query && question.query.scope) tables.scope.load(question.query.scope)
     switch (question.type) {
+      case 'actions':
+        return this.#actions(tables, question.query, checkDeadline)
       case 'addresses':
         return this.#occupants(tables, question.query, checkDeadline)
       case 'candidates': {
@@ -228,31 +240,52 @@ export class SearchIndexEngine {
   }
 
   #changes(
-    { changes }: Tables,
+    { actions, changes }: Tables,
     query: ChangeQuery,
     checkDeadline: CancellationCheck,
   ): SearchIndexResult<SampledChange> {
-    // The anchor is the last change that was pruned from history.
-    const { anchorPosition, changeCount } = this.#chain.ends()
     const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
-    const retained = { after: anchorPosition, count: changeCount }
-    const read = (position: number) => {
-      const change = this.#chain.at(position)
-      return change && query.scope ? this.#changeScope.seenIn(query.scope, change) : change
-    }
-    const { ids, omitted, ...found } = changes.find(
-      bounded,
-      retained,
-      checkDeadline,
-      at => read(at) !== null,
-    )
+    const history = this.#historyFor(query, checkDeadline)
+    const { ids, omitted, ...found }: FoundIds & Partial<RevisionSamples> =
+      query.actionOf === undefined
+        ? changes.find(bounded, history)
+        : actions.findChanges(query.actionOf, bounded, history)
     const rows = ids.map(position => {
-      const seen = read(position)
-      const change =
-        seen && query.subjects ? { ...seen, subject: changes.subjectAt(position) } : seen
-      const count = omitted?.get(position)
-      return change === null || count === undefined ? change : { ...change, omitted: count }
+      const seen = this.#read(query, position, omitted?.get(position))
+      return seen && query.subjects ? { ...seen, subject: changes.subjectAt(position) } : seen
     })
     return { ...found, rows: rows.filter(row => row !== null) }
+  }
+
+  #actions(
+    { actions }: Tables,
+    query: ActionQuery,
+    checkDeadline: CancellationCheck,
+  ): ActionSamples {
+    const found = actions.find(query, this.#historyFor(query, checkDeadline))
+    const read = ({ changes, isCut, undone }: ActionSample<SampledPosition>): ActionSample => ({
+      changes: changes.flatMap(each => this.#read(query, each.position, each.omitted) ?? []),
+      isCut,
+      ...(undone && { undone: read(undone) }),
+    })
+    return { ...found, actions: found.actions.map(read) }
+  }
+
+  #historyFor(query: Pick<ChangeQuery, 'scope'>, tick: CancellationCheck): SearchedHistory {
+    // The anchor is the last change that was pruned from history.
+    const { anchorPosition, changeCount } = this.#chain.ends()
+    const isShown = (position: number): boolean => this.#read(query, position) !== null
+    return { after: anchorPosition, count: changeCount, tick, isShown }
+  }
+
+  /** @returns null if the scope does not show the change */
+  #read(
+    { scope }: Pick<ChangeQuery, 'scope'>,
+    position: number,
+    omitted?: number,
+  ): SampledChange | null {
+    const change = this.#chain.at(position)
+    const seen = change && scope ? this.#changeScope.seenIn(scope, change) : change
+    return seen === null || omitted === undefined ? seen : { ...seen, omitted }
   }
 }

@@ -119,6 +119,8 @@ export type ChangeQuery = {
    * revisions, and `skip` is ignored. The total is inexact if more revisions follow.
    */
   readonly byRevision?: boolean
+  /** Only the changes of the action to which this revision belongs. It cannot be combined with `byRevision`. */
+  readonly actionOf?: number
   readonly fromMs: number | null
   readonly beforeMs: number | null
   readonly skip: number
@@ -129,6 +131,31 @@ export type ChangeQuery = {
 export type SampledChange = ChangeRow & {
   readonly omitted?: number
   readonly subject?: ChangeSubjectName
+}
+
+/**
+ * Searches the history for actions. The conditions select actions, and `limit` counts them. An action is listed at its
+ * oldest matching revision, so it keeps its place while it grows.
+ */
+export type ActionQuery = Omit<ChangeQuery, 'skip' | 'byRevision' | 'actionOf'> & {
+  /** The kinds of change that the caller may see; null for all. `actions` must not contain any other. */
+  readonly shown: readonly ChangeAction[] | null
+}
+
+/** All that the caller may see of an action, whatever the query's conditions. */
+export type ActionSample<Row = SampledChange> = {
+  /** Newest first. It has the oldest change, and every kind of change that was counted. */
+  readonly changes: readonly Row[]
+  /** Whether the action has later revisions, which were not counted. */
+  readonly isCut: boolean
+  /** The action that all counted revisions undo, if there is one and the caller may see it. */
+  readonly undone?: ActionSample<Row>
+}
+
+export type ActionSamples<Row = SampledChange> = {
+  readonly actions: readonly ActionSample<Row>[]
+  /** The next page has the matches below this revision; null on the last page. */
+  readonly nextBefore: number | null
 }
 
 /** Claims that began and ended in a network on one UTC day, each counted once, whatever its size. */
@@ -242,6 +269,7 @@ export interface SearchIndex {
   /** The first matching allocations, holds and reservations outside the default VRF, sorted by address. */
   searchOtherVrfs(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]>
   changes(query: ChangeQuery, signal: AbortSignal): Promise<SearchIndexResult<SampledChange>>
+  actions(query: ActionQuery, signal: AbortSignal): Promise<ActionSamples>
   /** Those that last, then the latest to end. */
   periods(query: PeriodQuery, signal: AbortSignal): Promise<readonly HostPeriod[]>
   /** The VRFs in which `changes` may find something for the address. */

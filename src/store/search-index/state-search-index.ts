@@ -20,6 +20,8 @@ import {
 } from './messages.js'
 import { QueryDeadline } from './queries/query-deadline.js'
 import type {
+  ActionQuery,
+  ActionSamples,
   AddressQuery,
   ChangeQuery,
   DayCount,
@@ -91,6 +93,10 @@ export class StateSearchIndex implements SearchIndex {
 
   changes(query: ChangeQuery, signal: AbortSignal): Promise<SearchIndexResult<ChangeRow>> {
     return this.#query({ type: 'changes', query }, signal)
+  }
+
+  actions(query: ActionQuery, signal: AbortSignal): Promise<ActionSamples> {
+    return this.#query({ type: 'actions', query }, signal)
   }
 
   periods(query: PeriodQuery, signal: AbortSignal): Promise<readonly HostPeriod[]> {

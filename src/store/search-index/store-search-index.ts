@@ -6,6 +6,8 @@ import { SearchIndexBusyError } from './errors.js'
 import type { CandidateQuery, Candidates, ListingPage, ListingQuery } from './listing-queries.js'
 import type { DayQuery, SearchIndexQuery } from './messages.js'
 import type {
+  ActionQuery,
+  ActionSamples,
   AddressQuery,
   ChangeQuery,
   DayCount,
@@ -40,6 +42,10 @@ export class StoreSearchIndex implements SearchIndex, SharedIndex {
 
   changes(query: ChangeQuery, signal: AbortSignal): Promise<SearchIndexResult<ChangeRow>> {
     return this.#query(searchIndex => searchIndex.changes(query, signal), signal)
+  }
+
+  actions(query: ActionQuery, signal: AbortSignal): Promise<ActionSamples> {
+    return this.#query(searchIndex => searchIndex.actions(query, signal), signal)
   }
 
   periods(query: PeriodQuery, signal: AbortSignal): Promise<readonly HostPeriod[]> {

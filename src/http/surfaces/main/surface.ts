@@ -39,6 +39,7 @@ import { zoneRoutes } from './dns/zones.js'
 import { exportRoutes } from './exports/exports.js'
 import { addressHistoryRoutes } from './history/address-history.js'
 import { hostHistoryRoutes } from './history/host-history.js'
+import { actionListRoutes } from './history/action-list.js'
 import { undoRoutes } from './history/undo.js'
 import { watchRoutes } from './history/watch.js'
 import { importRoutes } from './imports/imports.js'
@@ -91,6 +92,7 @@ export const mainSurface: Surface = {
     runSource,
     ...sourceRoutes,
     ...exportRoutes,
+    ...actionListRoutes,
     ...undoRoutes,
     ...systemRoutes,
     ...searchRoutes,

@@ -10,22 +10,29 @@ import type { ChangeQuery, ChangeSubjectName, VrfsQuery } from '../search-index-
 import { type Sql, sql } from './conditions.js'
 import { prepareSizeClassLookup } from './enclosing-ranges.js'
 import { type CancellationCheck, type CandidateQuery, type FoundIds, findIds } from './found-ids.js'
-import { type RevisionSamples, sampleRevisions } from './revision-samples.js'
+import { type Condition, columnCondition, PinnedConditions, placesCondition } from './change-conditions.js'
+import { type Match, matchesOf, type RevisionSamples, sampleLimitsOf, sampleRevisions } from './revision-samples.js'
 
 /** Maximum rows counted to estimate selectivity. */
 const ESTIMATE_MAX = 5000
 /** If a scope has more places than this, scanning history fills a page sooner than sorting them. */
 const SCOPE_PLACES_MAX = 200_000
-/** Bound a page of revisions. A match costs about ten times as much in a scope, because its change must be read. */
-const SAMPLED_MATCHES_MAX = 200_000
-const SAMPLED_MATCHES_IN_SCOPE_MAX = 60_000
-const SAMPLES_MAX = 5000
 const NO_RESULTS: FoundIds = { ids: [], total: 0, totalIsExact: true }
 
-/** `check` tests one row. `arms` are SELECTs of positions, to be combined by UNION ALL; each match occurs once. */
-type Condition = { readonly check: Sql; readonly arms: readonly Sql[] }
 /** A half-open range of history positions. */
-type Range = { readonly from: number; readonly before: number }
+export type Range = { readonly from: number; readonly before: number }
+/** Yields the matches in a range, newest first. Finish or close one iteration before the next begins. */
+export type RangeSearch = (range: Range) => Iterable<Match>
+type ChangeFilter = Omit<ChangeQuery, 'skip' | 'limit'>
+
+/** The retained history, which is `count` changes after the position `after`, as one query may read it. */
+export type SearchedHistory = {
+  readonly after: number
+  readonly count: number
+  readonly tick: CancellationCheck
+  /** Whether the query's scope shows the change at a position. */
+  readonly isShown: (position: number) => boolean
+}
 
 export class ChangeSearch {
   readonly #db: Database
@@ -34,10 +41,12 @@ export class ChangeSearch {
   readonly #clockSetPositions: Statement<[number], number>
   readonly #nextChangeTime: Statement<[number], [position: number, timeMs: number]>
   readonly #sizeClasses: (space: VrfAndFamily) => number[]
+  readonly #pinned: PinnedConditions
   #isShown: (position: number) => boolean = () => false
 
   constructor(db: Database) {
     this.#db = db
+    this.#pinned = new PinnedConditions(db)
     db.function('is_shown', position => Number(this.#isShown(Number(position))))
     this.#sizeClasses = prepareSizeClassLookup(db, 'places')
     this.#code = db.prepare('SELECT code FROM names WHERE name = ?').pluck() as Statement<
@@ -59,20 +68,11 @@ export class ChangeSearch {
       .raw() as Statement<[number], [position: number, timeMs: number]>
   }
 
-  /**
-   * @param retained the retained history: `count` changes after position `after`
-   * @param tick called periodically; throws if the query was cancelled or timed out
-   * @param isShown whether the query's scope shows the change at a position
-   * @returns positions
-   */
-  find(
-    query: ChangeQuery,
-    retained: { readonly after: number; readonly count: number },
-    tick: CancellationCheck,
-    isShown: (position: number) => boolean,
-  ): FoundIds & Partial<RevisionSamples> {
-    this.#isShown = isShown
-    const ranges = this.#ranges(query, retained.after)
+  /** @returns positions */
+  find(query: ChangeQuery, history: SearchedHistory): FoundIds & Partial<RevisionSamples> {
+    const { tick } = history
+    this.#isShown = history.isShown
+    const ranges = this.#ranges(query, history.after)
     const [newest, oldest] = [ranges[0], ranges.at(-1)]
     const conditions = this.#conditions(query)
     if (newest === undefined || oldest === undefined) return NO_RESULTS
@@ -83,14 +83,42 @@ export class ChangeSearch {
     const isWholeRange =
       fromMs === null && beforeMs === null && !query.olderThan && !query.fromRevision
     const isUnfiltered = conditions.length === 0 && isWholeRange && !scope
-    const total = isUnfiltered ? retained.count : null
+    const total = isUnfiltered ? history.count : null
     const page = { skip, limit, total, rowsMax: null, countMs }
-    const others = conditions.filter(other => other !== driver).map(({ check }) => check)
-    if (scope !== undefined) others.push(sql('is_shown(a.position)'))
-    const streams = ranges.map(range => this.#stream(driver, others, range))
+    const streams = ranges.map(this.#streamsOf(driver, conditions, scope))
     if (!query.byRevision) return findIds(streams, page, tick) ?? NO_RESULTS
-    const matches = scope ? SAMPLED_MATCHES_IN_SCOPE_MAX : SAMPLED_MATCHES_MAX
-    return sampleRevisions(streams, { revisions: limit, matches, kept: SAMPLES_MAX }, tick)
+    return sampleRevisions(streams, sampleLimitsOf(query), tick)
+  }
+
+  /**
+   * Prepares a search that is run on many short ranges. Its results are valid until the next call.
+   * @param shown the kinds of change that `whole` finds; null for all
+   * @returns `matching` applies all conditions of the query, and `whole` only its scope
+   */
+  prepare(
+    query: ChangeFilter,
+    shown: readonly string[] | null,
+    history: SearchedHistory,
+  ): { readonly matching: RangeSearch; readonly whole: RangeSearch } {
+    this.#isShown = history.isShown
+    const { scope, ...filter } = query
+    this.#pinned.clear()
+    const inScope = (scope ? this.#scopeCandidates(scope) : []).map(each => this.#pinned.pin(each))
+    const asked = this.#conditions(filter).map(each => this.#pinned.pin(each))
+    const searchOf = (ranges: Range[], driver: Condition | null, conditions: Condition[]) => {
+      if (conditions.some(({ arms }) => arms.length === 0)) return () => []
+      const streamOf = this.#streamsOf(driver, conditions, scope)
+      return (range: Range) => matchesOf(overlapsOf(ranges, range).map(streamOf), history.tick)
+    }
+    const retained = { from: history.after + 1, before: Number.MAX_SAFE_INTEGER }
+    const ofKind = shown === null ? [] : [this.#actionCondition(shown)]
+    const all = [...asked, ...inScope]
+    const hasNoMatch = all.some(({ arms }) => arms.length === 0)
+    const driver = hasNoMatch ? null : this.#mostSelective(all, retained)
+    return {
+      matching: searchOf(this.#ranges(query, history.after), driver, all),
+      whole: searchOf([retained], inScope[0] ?? null, [...ofKind, ...inScope]),
+    }
   }
 
   /** @param position of a change that a query with `subjects` found */
@@ -98,7 +126,7 @@ export class ChangeSearch {
     return this.#subject.get(position) as ChangeSubjectName
   }
 
-  /** The VRFs that have changes of the address. @param tick as for `find` */
+  /** The VRFs that have changes of the address. @param tick throws if the query was cancelled */
   vrfsAt({ family, value, among }: VrfsQuery, tick: CancellationCheck): number[] {
     const covering = this.#db.prepare(
       'SELECT 1 FROM places WHERE class = ? AND first BETWEEN ? AND ? AND last >= ? AND length(first) = ? LIMIT 1',
@@ -121,7 +149,7 @@ export class ChangeSearch {
   }
 
   /** Position ranges for the time window, newest first. Time is monotonic only between two `clock.set` changes. */
-  #ranges(query: ChangeQuery, prunedUpTo: number): Range[] {
+  #ranges(query: ChangeFilter, prunedUpTo: number): Range[] {
     const { fromMs, beforeMs, olderThan, fromRevision = 0 } = query
     const after = Math.max(prunedUpTo, packChangePosition({ revision: fromRevision, n: -1 }))
     const end = olderThan === undefined ? Number.MAX_SAFE_INTEGER : packChangePosition(olderThan)
@@ -153,13 +181,11 @@ export class ChangeSearch {
     return low
   }
 
-  #conditions(query: ChangeQuery): Condition[] {
+  #conditions(query: ChangeFilter): Condition[] {
     const { userId, actions, entities, address, within, vrfId = DEFAULT_VRF } = query
     const conditions: Condition[] = []
     if (userId !== null) conditions.push(columnCondition('user_id', 'audit_by_user', [userId]))
-    if (actions !== null) {
-      conditions.push(columnCondition('action', 'audit_by_action', this.#codes(actions)))
-    }
+    if (actions !== null) conditions.push(this.#actionCondition(actions))
     if (entities !== null) {
       conditions.push(columnCondition('entity', 'audit_by_entity', this.#codes(entities)))
     }
@@ -205,7 +231,11 @@ export class ChangeSearch {
     const count = this.#db.prepare(`SELECT count(*) FROM (${all} LIMIT ${SCOPE_PLACES_MAX})`)
     if (count.pluck().get() === SCOPE_PLACES_MAX) return []
     const arm = sql(`SELECT position FROM audit WHERE position IN (${all})`)
-    return [{ check: sql(`a.position IN (${all})`), arms: [arm] }]
+    return [{ ...placesCondition([sql(all)]), arms: [arm] }]
+  }
+
+  #actionCondition(actions: readonly string[]): Condition {
+    return columnCondition('action', 'audit_by_action', this.#codes(actions))
   }
 
   #codes(names: readonly string[]): number[] {
@@ -269,12 +299,14 @@ export class ChangeSearch {
     return statement.get(...values) as number
   }
 
-  /** @param driver null scans all history */
-  #stream(
+  /** @param driver one of the conditions; null scans all history */
+  #streamsOf(
     driver: Condition | null,
-    checks: readonly Sql[],
-    { from, before }: Range,
-  ): CandidateQuery {
+    conditions: readonly Condition[],
+    scope: Visible | undefined,
+  ): (range: Range) => CandidateQuery {
+    const checks = conditions.filter(other => other !== driver).map(({ check }) => check)
+    if (scope !== undefined) checks.push(sql('is_shown(a.position)'))
     const arms = driver?.arms ?? [sql('SELECT position FROM audit WHERE 1')]
     const merged = `${arms.map(inPositionRange).join(' UNION ALL ')} ORDER BY 1 DESC LIMIT -1`
     const check = ['1', ...checks.map(({ text }) => `(${text})`)].join(' AND ')
@@ -282,28 +314,19 @@ export class ChangeSearch {
     // a check yield 0.
     const text = `SELECT CASE WHEN ${check} THEN a.position ELSE 0 END, a.action
       FROM (${merged}) c CROSS JOIN audit a ON a.position = c.position`
-    const values = arms.flatMap(arm => [...arm.values, from, before])
-    return {
-      statement: this.#db.prepare(text).raw(),
-      values: [...checks.flatMap(each => each.values), ...values],
-    }
+    const statement = this.#db.prepare(text).raw()
+    const checked = checks.flatMap(each => each.values)
+    return ({ from, before }) => ({
+      statement,
+      values: [...checked, ...arms.flatMap(arm => [...arm.values, from, before])],
+    })
   }
 }
 
-function placesCondition(arms: readonly Sql[]): Condition {
-  const all = arms.map(({ text }) => text).join(' UNION ALL ')
-  const values = arms.flatMap(arm => arm.values)
-  return { check: sql(`a.position IN (${all})`, ...values), arms }
-}
-
-function columnCondition(column: string, index: string, values: readonly number[]): Condition {
-  const placeholders = values.map(() => '?').join(', ')
-  return {
-    check: sql(`a.${column} IN (${placeholders})`, ...values),
-    arms: values.map(value =>
-      sql(`SELECT position FROM audit INDEXED BY ${index} WHERE ${column} = ?`, value),
-    ),
-  }
+function overlapsOf(ranges: readonly Range[], { from, before }: Range): Range[] {
+  return ranges
+    .map(range => ({ from: Math.max(range.from, from), before: Math.min(range.before, before) }))
+    .filter(range => range.from < range.before)
 }
 
 function inPositionRange({ text }: Sql): string {

@@ -6,15 +6,20 @@ import {
   type ChangePosition,
   type ChangeQuery,
   inRevision,
-  readActions,
+  readRevisions,
 } from '../../../../service/index.js'
+import { titleText } from '../../../../lib/index.js'
+import { countOf } from '../../../history/titles/main-change.js'
+import { headlineOf } from '../../../history/titles/headline.js'
+import { Names } from '../../../history/titles/names.js'
 import { goDuration } from '../../../answer/timestamps.js'
 import { view } from '../../../answer/view.js'
 import type { Call } from '../../../call.js'
 import { withSignal } from '../../../call-signal.js'
 import {
   groupByParameter,
-  headlineOf,
+  actionFilterOf,
+  actionOfParameter,
   revisionParameter,
   shownActions,
 } from '../../../history/action-list.js'
@@ -101,6 +106,7 @@ const audit = defineRoute({
     cursor: cursorParameter,
     since: Type.Optional(dateOrTimeSchema),
     revision: revisionParameter('Only the changes of this revision.'),
+    action_of: actionOfParameter,
     group_by: groupByParameter('Lists one entry for each revision, which describes all of it.'),
   }),
   answers: { 200: { description: 'Newest first.', schema: Type.Array(AuditEntry.schema) } },
@@ -112,22 +118,27 @@ const audit = defineRoute({
       // `since` may be a date or a time; a date means its first millisecond.
       fromMs: since === undefined ? null : parsePeriodStartMs('since', since),
       ...(revision !== undefined && inRevision(revision)),
+      ...actionFilterOf(query),
       limit: limit + 1,
     }
     const search = cursors.narrow(filter, query)
     let entries: RenderedChange[]
-    if (query.group_by) entries = await latestActions(call, search)
-    else if (revision !== undefined) entries = await findShownChanges(call, search, auditEntry)
+    if (query.group_by) entries = await latestRevisions(call, search)
+    else if ((revision ?? query.action_of) !== undefined) entries = await findShownChanges(call, search, auditEntry)
     else entries = await latestEntries(call, search)
     return { status: 200, ...cursors.page(call, entries, limit) }
   },
 })
 
-async function latestActions(call: Call, search: ChangeQuery): Promise<RenderedChange[]> {
+async function latestRevisions(call: Call, search: ChangeQuery): Promise<RenderedChange[]> {
   const entries: RenderedChange[] = []
   for (let query = search; ; ) {
-    const page = await withSignal(call, signal => readActions(call.access, query, signal))
-    const headlines = page.actions.map(headlineOf)
+    const page = await withSignal(call, signal => readRevisions(call.access, query, signal))
+    const names = new Names(call.view.reads, page.revisions.flat())
+    const headlines = page.revisions.map(changes => {
+      const { main, title } = headlineOf(changes, names)
+      return { ...main, changeCount: countOf(changes), title: titleText(title) }
+    })
     for (const headline of headlines) {
       const json = auditEntry(headline)
       const position = { revision: headline.revision, n: 0 }
