@@ -23,6 +23,7 @@ export {
 export { lastHoldWarning, mayHaveLastHold } from './cluster/last-upgrade-hold.js'
 export { MEMBERS_FILE, memberUrl, votersFirst } from './cluster/member-url.js'
 export { nodeList } from './cluster/node-list.js'
+export { NODE_REQUEST_HEADER } from './cluster/node-request.js'
 export {
   canStore,
   hasCaughtUp,
@@ -191,7 +192,6 @@ export {
   storedFieldsOf,
   VID_MAX,
 } from './netbox-fields.js'
-export { NODE_REQUEST_HEADER } from './cluster/node-request.js'
 export { omitUndefined } from './omit-undefined.js'
 export { orAborted } from './or-aborted.js'
 export { isMissingFile, pathExists } from './path-exists.js'

@@ -84,10 +84,10 @@ export type { SearchIndexQuery } from './search-index/messages.js'
 export { occupantMatcher, splitSearchWords } from './search-index/occupant-words.js'
 export { beginningSpans, beginningTest } from './search-index/queries/partial-addresses.js'
 export type {
-  AddressOrder,
   ActionQuery,
   ActionSample,
   ActionSamples,
+  AddressOrder,
   AddressQuery,
   ChangeQuery,
   ChangeSubjectName,

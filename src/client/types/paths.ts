@@ -16,6 +16,7 @@ export type Paths = {
         readonly size?: number | undefined
         readonly after_id?: number | undefined
         readonly revision?: number | undefined
+        readonly action_of?: number | undefined
         readonly before_revision?: number | undefined
         readonly group_by?: 'revision' | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
@@ -539,6 +540,39 @@ export type Paths = {
       answer: ReadonlyArray<string>
     }
   }
+  '/api/v1/actions': {
+    GET: {
+      query?: {
+        readonly user_id?: number | undefined
+        readonly action?: string | undefined
+        readonly entity_type?: string | undefined
+        readonly network?: string | undefined
+        readonly vrf?: string | undefined
+        readonly start_date?: string | undefined
+        readonly end_date?: string | undefined
+        readonly before_revision?: number | undefined
+        readonly after_revision?: number | undefined
+        readonly limit?: number | undefined
+        readonly level?: 'linearizable' | 'weak' | 'none' | undefined
+        readonly freshness?: string | undefined
+        readonly min_revision?: number | undefined
+      }
+      answer: Api.ActionPage
+    }
+  }
+  '/api/v1/actions/{revision}': {
+    GET: {
+      params: {
+        revision: string | number
+      }
+      query?: {
+        readonly level?: 'linearizable' | 'weak' | 'none' | undefined
+        readonly freshness?: string | undefined
+        readonly min_revision?: number | undefined
+      }
+      answer: Api.Action
+    }
+  }
   '/api/v1/addresses': {
     GET: {
       query?: {
@@ -849,6 +883,7 @@ export type Paths = {
         readonly cursor?: string | undefined
         readonly since?: string | undefined
         readonly revision?: number | undefined
+        readonly action_of?: number | undefined
         readonly group_by?: 'revision' | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
@@ -892,6 +927,7 @@ export type Paths = {
         readonly size?: number | undefined
         readonly after_id?: number | undefined
         readonly revision?: number | undefined
+        readonly action_of?: number | undefined
         readonly before_revision?: number | undefined
         readonly group_by?: 'revision' | undefined
         readonly limit?: number | undefined

@@ -15,6 +15,212 @@ export type AccessToken = {
   readonly expires_in: number
 }
 
+export type Action = {
+  readonly revision: number
+  readonly timestamp: string
+  readonly user: string
+  readonly title: ActionTitle
+  readonly summary: string
+  readonly change_count: number
+  readonly change_count_is_minimum?: boolean | undefined
+  readonly can_undo: boolean
+  readonly import_id?: string | undefined
+  readonly main_change: OfficeAuditEntry
+}
+
+export type ActionPage = {
+  readonly actions: ReadonlyArray<Action>
+  readonly next_before_revision: number | null
+}
+
+export type ActionTitle = {
+  readonly code:
+    | 'object'
+    | 'objects'
+    | 'number'
+    | 'host-moved'
+    | 'moved-to-network'
+    | 'moved-to-vrf'
+    | 'resized'
+    | 'split'
+    | 'merged'
+    | 'dissolved'
+    | 'site-renamed'
+    | 'zone-with-reverse'
+    | 'source-adopted'
+    | 'source-missing'
+    | 'source-listed'
+    | 'import'
+    | 'import-undo'
+    | 'source-run'
+    | 'source-run-undo'
+    | 'copy'
+    | 'copy-undo'
+    | 'undo'
+    | 'grant-given'
+    | 'grant-revoked'
+    | 'signed-in'
+    | 'sign-in-failed'
+    | 'signing-key-rotated'
+    | 'non-voter-added'
+    | 'invitation'
+    | 'data-confirmed'
+    | 'effects-on'
+    | 'effects-off'
+    | 'work-set-aside'
+    | 'history-pruned'
+    | 'clock-set'
+    | 'downtime-noted'
+    | 'downtime-extended'
+    | 'downtime-expired'
+  readonly fields: ActionTitleFields
+  readonly undone?:
+    | {
+        readonly code:
+          | 'object'
+          | 'objects'
+          | 'number'
+          | 'host-moved'
+          | 'moved-to-network'
+          | 'moved-to-vrf'
+          | 'resized'
+          | 'split'
+          | 'merged'
+          | 'dissolved'
+          | 'site-renamed'
+          | 'zone-with-reverse'
+          | 'source-adopted'
+          | 'source-missing'
+          | 'source-listed'
+          | 'import'
+          | 'import-undo'
+          | 'source-run'
+          | 'source-run-undo'
+          | 'copy'
+          | 'copy-undo'
+          | 'undo'
+          | 'grant-given'
+          | 'grant-revoked'
+          | 'signed-in'
+          | 'sign-in-failed'
+          | 'signing-key-rotated'
+          | 'non-voter-added'
+          | 'invitation'
+          | 'data-confirmed'
+          | 'effects-on'
+          | 'effects-off'
+          | 'work-set-aside'
+          | 'history-pruned'
+          | 'clock-set'
+          | 'downtime-noted'
+          | 'downtime-extended'
+          | 'downtime-expired'
+        readonly fields: ActionTitleFields
+      }
+    | undefined
+}
+
+export type ActionTitleFields = {
+  readonly verb?:
+    | 'created'
+    | 'edited'
+    | 'deleted'
+    | 'restored'
+    | 'recovered'
+    | 'allocated'
+    | 'released'
+    | 'renewed'
+    | 'moved'
+    | 'expired'
+    | 'freed'
+    | 'reserved'
+    | 'cancelled'
+    | 'dismissed'
+    | 'discovered'
+    | 'leased'
+    | 'declined'
+    | 'made-dynamic'
+    | 'made-static'
+    | 'switched-on'
+    | 'switched-off'
+    | 'resumed'
+    | 'changed-password'
+    | 'revoked'
+    | 'used'
+    | 'disabled'
+    | 'completed'
+    | 'raised'
+    | 'resolved'
+    | 'added'
+    | 'removed'
+    | 'began-removal'
+    | 'cancelled-removal'
+    | 'promoted'
+    | 'demoted'
+    | undefined
+  readonly kind?:
+    | 'address'
+    | 'lease'
+    | 'reservation'
+    | 'range'
+    | 'network'
+    | 'scope'
+    | 'pool'
+    | 'site'
+    | 'vrf'
+    | 'number-pool'
+    | 'number'
+    | 'vlan'
+    | 'asn'
+    | 'rt'
+    | 'rd'
+    | 'zone'
+    | 'record'
+    | 'zone-key'
+    | 'source'
+    | 'user'
+    | 'api-token'
+    | 'team'
+    | 'grant'
+    | 'tag'
+    | 'custom-field'
+    | 'webhook'
+    | 'settings'
+    | 'cluster'
+    | 'node'
+    | 'invitation'
+    | 'country'
+    | 'alert'
+    | 'comment'
+    | 'share'
+    | 'preferences'
+    | 'filter'
+    | 'notification'
+    | 'rule'
+    | 'job'
+    | undefined
+  readonly subject?: string | undefined
+  readonly alias?: string | undefined
+  readonly count?: number | undefined
+  readonly count_is_minimum?: boolean | undefined
+  readonly more_count?: number | undefined
+  readonly from?: string | undefined
+  readonly to?: string | undefined
+  readonly networks?: ReadonlyArray<string> | undefined
+  readonly pool?: string | undefined
+  readonly site?: string | undefined
+  readonly node?: number | undefined
+  readonly replaces?: number | undefined
+  readonly is_non_voting?: boolean | undefined
+  readonly seconds?: number | undefined
+  readonly user?: string | undefined
+  readonly team?: string | undefined
+  readonly level?: string | undefined
+  readonly vrf?: string | undefined
+  readonly cidr?: string | undefined
+  readonly zone?: string | undefined
+}
+
 export type Activity = {
   readonly action: string
   readonly ip_address: string

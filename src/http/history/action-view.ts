@@ -1,13 +1,6 @@
 // Renders an action, which is one row of the history, for /api/v1/actions.
 import { type TSchema, Type } from '@sinclair/typebox'
-import type { Change } from '../../ledger/index.js'
-import {
-  type TitleFields,
-  titleCodes,
-  titleKinds,
-  titleText,
-  titleVerbs,
-} from '../../lib/index.js'
+import { type TitleFields, titleCodes, titleKinds, titleText, titleVerbs } from '../../lib/index.js'
 import type { Action } from '../../service/index.js'
 import { noExtraFields } from '../answer/schema-parts.js'
 import { timestampField, view } from '../answer/view.js'
@@ -61,7 +54,7 @@ const Title = Type.Object(
   { title: 'ActionTitle', ...noExtraFields },
 )
 
-type Context = Headline & { readonly canUndo: (change: Change) => boolean }
+type Context = Headline & { readonly canUndo: boolean }
 
 export const ActionView = view<Action, Context>('Action', {
   revision: [
@@ -82,11 +75,15 @@ export const ActionView = view<Action, Context>('Action', {
   ],
   can_undo: [
     Type.Boolean({ description: 'Whether to offer an undo. Later changes may still prevent it.' }),
-    (_, { main, canUndo }) => canUndo(main),
+    (_, { canUndo }) => canUndo,
   ],
   import_id: [
     Type.Optional(text('The import that the action applied or undid, if you may open it.')),
     action => action.import?.uid ?? undefined,
   ],
-  main_change: [AuditEntry.schema, (_, { main, canUndo }) => AuditEntry.toObject(main, canUndo)],
+  // The change after which the action is named. Its `can_undo` is that of the action.
+  main_change: [
+    AuditEntry.schema,
+    (_, { main, canUndo }) => AuditEntry.toObject(main, () => canUndo),
+  ],
 })

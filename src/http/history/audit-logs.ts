@@ -22,7 +22,12 @@ import { withSignal } from '../call-signal.js'
 import { vrfHistoryFilter } from '../lists/address-changes.js'
 import { pageFields, pageQueryParams, readPage, SIZE_DEFAULT } from '../lists/numbered-pages.js'
 import { dateOrTimeSchema, parsePeriodEndMs, parsePeriodStartMs } from '../request/dates.js'
-import { actionFilterOf, actionOfParameter, groupByParameter, revisionParameter } from './action-list.js'
+import {
+  actionFilterOf,
+  actionOfParameter,
+  groupByParameter,
+  revisionParameter,
+} from './action-list.js'
 import { AuditEntry, withoutHiddenNetwork } from './audit-logs-entry.js'
 import {
   actionsForAuditName,

@@ -27,7 +27,8 @@ const timeFields: ReadonlySet<string> = new Set([
 ])
 
 /** With `group_by`, one change stands for its revision, and has the revision's title. */
-type Audited = ActionChange & { readonly changeCount?: number; readonly title?: string }
+type Audited = Change &
+  Pick<ActionChange, 'site'> & { readonly changeCount?: number; readonly title?: string }
 
 export const AuditEntry = view<Audited, ReturnType<typeof subjectOf>>('AuditEntry', {
   timestamp: [Type.String(), ({ timeMs }) => timestamp(timeMs)],

@@ -18,9 +18,8 @@ import {
   type SearchIndexRequest,
 } from './messages.js'
 import { OtherVrfIndex } from './other-vrf-index.js'
-import { AddressSearch } from './queries/address-search.js'
 import { ActionSearch, type SampledPosition } from './queries/action-search.js'
-import type { RevisionSamples } from './queries/revision-samples.js'
+import { AddressSearch } from './queries/address-search.js'
 import { ChangeSearch, type SearchedHistory } from './queries/change-search.js'
 import { DaySearch } from './queries/day-search.js'
 import type { CancellationCheck, FoundIds } from './queries/found-ids.js'
@@ -28,6 +27,7 @@ import { HostSearch } from './queries/host-search.js'
 import { ListingSearch } from './queries/listing-search.js'
 import { PeriodSearch } from './queries/period-search.js'
 import { RegionDaySearch } from './queries/region-day-search.js'
+import type { RevisionSamples } from './queries/revision-samples.js'
 import { openSearchIndexDatabase } from './search-index-database.js'
 import type {
   ActionQuery,

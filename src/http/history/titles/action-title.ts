@@ -12,7 +12,11 @@ export function actionHeadlineOf(action: Action, names: Names): Headline {
   const undoesAll =
     undone !== null && !undone.isCut && countOf(action.changes) >= countOf(undone.changes)
   if (!undoesAll || action.import !== null) return own
-  const title: ActionTitle = { code: 'undo', fields: {}, undone: ownHeadlineOf(undone, names).title }
+  const title: ActionTitle = {
+    code: 'undo',
+    fields: {},
+    undone: ownHeadlineOf(undone, names).title,
+  }
   return { main: own.main, title }
 }
 

@@ -58,7 +58,11 @@ function objectCountOf(changes: readonly ActionChange[]): number {
 function pluralTitleOf(
   peers: readonly Change[],
   changes: readonly Change[],
-  { names, count, isCut }: { readonly names: Names; readonly count: number; readonly isCut: boolean },
+  {
+    names,
+    count,
+    isCut,
+  }: { readonly names: Names; readonly count: number; readonly isCut: boolean },
 ): ActionTitle {
   const [one] = peers as [Change]
   const verbOf = (peer: Change): TitleVerb =>

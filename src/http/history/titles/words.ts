@@ -1,5 +1,11 @@
 // The verb, kind of object and name with which a title describes one change.
-import { type Change, type ChangeAction, DECLINED, type Image, numberKinds } from '../../../ledger/index.js'
+import {
+  type Change,
+  type ChangeAction,
+  DECLINED,
+  type Image,
+  numberKinds,
+} from '../../../ledger/index.js'
 import type { TitleKind, TitleVerb } from '../../../lib/index.js'
 import { restoresNetwork } from '../../../service/index.js'
 import { allocatedRangeText, reservedRangeText } from '../actions.js'

@@ -10,8 +10,8 @@ import {
 } from '../../../ledger/index.js'
 import { assert, isFailure, lazy, tagValue, valueAt } from '../../../lib/index.js'
 import type { ActionQuery, ActionSample, ChangeQuery, SampledChange } from '../../../store/index.js'
+import { isOwnImport } from '../../access/ownership.js'
 import type { Access } from '../../access.js'
-import { isOwnOf } from '../../access/ownership.js'
 import { ANY_CHANGE } from './search-changes.js'
 
 export type ActionChange = SampledChange & {
@@ -103,7 +103,7 @@ function importOf(access: Access, { revision, origin }: Change): ActionImport | 
   const stored = reads.imports.import(record.uid ?? '')
   // The history outlives the import's record, which names its owner.
   const owner = stored ?? { userId: origin.userId ?? null, apiTokenId: null }
-  const isOwn = access.caller === null ? owner.userId === null : isOwnOf(access, owner)
+  const isOwn = isOwnImport(access, owner)
   if (!isOwn && access.visibility !== null) return null
   const { name, rowCount, sourceName, isCopy } = record
   return {

@@ -7,11 +7,22 @@ import { packChangePosition } from '../../tables/change-encoding.js'
 import { DEFAULT_VRF } from '../occupant.js'
 import { addressKey, lowestCoveringStart, type VrfAndFamily, vrfOfClass } from '../row-keys.js'
 import type { ChangeQuery, ChangeSubjectName, VrfsQuery } from '../search-index-queries.js'
+import {
+  type Condition,
+  columnCondition,
+  PinnedConditions,
+  placesCondition,
+} from './change-conditions.js'
 import { type Sql, sql } from './conditions.js'
 import { prepareSizeClassLookup } from './enclosing-ranges.js'
 import { type CancellationCheck, type CandidateQuery, type FoundIds, findIds } from './found-ids.js'
-import { type Condition, columnCondition, PinnedConditions, placesCondition } from './change-conditions.js'
-import { type Match, matchesOf, type RevisionSamples, sampleLimitsOf, sampleRevisions } from './revision-samples.js'
+import {
+  type Match,
+  matchesOf,
+  type RevisionSamples,
+  sampleLimitsOf,
+  sampleRevisions,
+} from './revision-samples.js'
 
 /** Maximum rows counted to estimate selectivity. */
 const ESTIMATE_MAX = 5000

@@ -24,7 +24,10 @@ export type SampleLimits = {
   readonly kept: number
 }
 
-export function sampleLimitsOf({ limit, scope }: Pick<ChangeQuery, 'limit' | 'scope'>): SampleLimits {
+export function sampleLimitsOf({
+  limit,
+  scope,
+}: Pick<ChangeQuery, 'limit' | 'scope'>): SampleLimits {
   return { revisions: limit, matches: scope ? MATCHES_IN_SCOPE_MAX : MATCHES_MAX, kept: KEPT_MAX }
 }
 

@@ -1,6 +1,7 @@
 // /api/v1/health and /api/v1/audit.
 
 import { Type } from '@sinclair/typebox'
+import { titleText } from '../../../../lib/index.js'
 import {
   ANY_CHANGE,
   type ChangePosition,
@@ -8,22 +9,21 @@ import {
   inRevision,
   readRevisions,
 } from '../../../../service/index.js'
-import { titleText } from '../../../../lib/index.js'
-import { countOf } from '../../../history/titles/main-change.js'
-import { headlineOf } from '../../../history/titles/headline.js'
-import { Names } from '../../../history/titles/names.js'
 import { goDuration } from '../../../answer/timestamps.js'
 import { view } from '../../../answer/view.js'
 import type { Call } from '../../../call.js'
 import { withSignal } from '../../../call-signal.js'
 import {
-  groupByParameter,
   actionFilterOf,
   actionOfParameter,
+  groupByParameter,
   revisionParameter,
   shownActions,
 } from '../../../history/action-list.js'
 import { AuditEntry, auditEntry } from '../../../history/events.js'
+import { headlineOf } from '../../../history/titles/headline.js'
+import { countOf } from '../../../history/titles/main-change.js'
+import { Names } from '../../../history/titles/names.js'
 import {
   ChangeCursors,
   findShownChanges,
@@ -124,7 +124,8 @@ const audit = defineRoute({
     const search = cursors.narrow(filter, query)
     let entries: RenderedChange[]
     if (query.group_by) entries = await latestRevisions(call, search)
-    else if ((revision ?? query.action_of) !== undefined) entries = await findShownChanges(call, search, auditEntry)
+    else if ((revision ?? query.action_of) !== undefined)
+      entries = await findShownChanges(call, search, auditEntry)
     else entries = await latestEntries(call, search)
     return { status: 200, ...cursors.page(call, entries, limit) }
   },

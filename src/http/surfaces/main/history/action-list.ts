@@ -6,8 +6,8 @@ import {
   type Action,
   type ChangeQuery,
   changeSeenBy,
+  readActionOffers,
   readActions,
-  readUndoOffers,
   ServiceRefused,
 } from '../../../../service/index.js'
 import { invalidValueError } from '../../../answer/api-error.js'
@@ -112,11 +112,11 @@ async function readRows(
     call.view.reads,
     seen.flatMap(({ changes }) => changes),
   )
-  const titled = seen.map(action => ({ action, ...actionHeadlineOf(action, names) }))
-  const mains = titled.map(({ main }) => main)
-  const canUndo = await readUndoOffers(call.access, mains)
-  const rows = titled.map(({ action, main, title }) => {
-    const row = ActionView.toObject(action, { main, title, canUndo })
+  const samples = page.actions.map(({ first, changes }) => ({ revision: first.revision, changes }))
+  const offers = await readActionOffers(call.access, samples)
+  const rows = seen.map((action, index) => {
+    const canUndo = offers[index] === true
+    const row = ActionView.toObject(action, { ...actionHeadlineOf(action, names), canUndo })
     return counted(call, JSON.stringify(row, bigintsAsNumbers))
   })
   return { rows, nextBefore: page.nextBefore }
