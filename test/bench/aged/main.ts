@@ -1,7 +1,8 @@
-// npm run bench -- aged [restore] [compare] [disk] [memory]: one live plan with a short and a long history.
+// npm run bench -- aged [restore] [compare] [disk] [pages] [memory]: one live plan with a short and a long history.
 //   restore  CPU time and peak memory of `ipam restore`
 //   compare  CPU time of a state comparison, and how soon it finds a changed byte in the oldest history
 //   disk     the data directory before and after nine tenths of the shorter history are pruned
+//   pages    the time for a page of actions, as an admin and as team members, also after a large import
 //   memory   peak memory while the company of AGED_SITES sites runs and is backed up; it reads COMPANY_DATA
 // Environment (defaults): AGED_CHANGES (500000,5000000); AGED_SITES (50); AGED_DATA, a directory in which the
 // generated data is kept for later runs; AGED_ONLY (small,large,older), which selects the runs of each part.
@@ -16,9 +17,10 @@ import { measureComparison } from './comparison.js'
 import { printTarget, type Run } from './costs.js'
 import { measurePruning } from './disk.js'
 import { Histories } from './histories.js'
+import { measurePages } from './pages.js'
 import { measureRestore } from './restore.js'
 
-const ALL_PARTS = ['restore', 'compare', 'disk', 'memory']
+const ALL_PARTS = ['restore', 'compare', 'disk', 'pages', 'memory']
 const PARTS = process.argv.length > 2 ? process.argv.slice(2) : ALL_PARTS
 if (PARTS.some(part => !ALL_PARTS.includes(part))) throw new Error(`The parts are ${ALL_PARTS}`)
 const SITES = Number(process.env.AGED_SITES ?? 50)
@@ -63,6 +65,13 @@ if (PARTS.includes('disk')) {
   await measure('older', measurePruning)
   const fraction = await measure('small', measurePruning)
   if (fraction !== null) printTarget('size after pruning', fraction, 0.5)
+}
+if (PARTS.includes('pages')) {
+  print('\nA page of actions')
+  const small = await measure('small', measurePages)
+  const large = await measure('large', measurePages)
+  if (small && large)
+    for (const [name, ms] of large) printTarget(name, ms / (small.get(name) as number), 2)
 }
 if (PARTS.includes('memory')) {
   for (const name of ['older', 'small'] as const)

@@ -259,6 +259,8 @@ const reads: readonly string[] = [
   '/api/ipam/ip-addresses/?status=dhcp',
   'audit?limit=3',
   ...each(['audit', 'changes'], '$?group_by=revision'),
+  'actions?limit=3',
+  'actions?entity_type=subnet',
   'export?pool=red-links',
   'networks/net-{parent}',
   'number-pools/blue-vlans/allocations',

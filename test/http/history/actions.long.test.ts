@@ -38,7 +38,10 @@ t.test("a site's deletion is one action, before and after its undo", async t => 
   const revision = await remove('/sites/Berlin')
 
   const { out, err } = await cli('history --limit 3')
-  t.match(out, /Deleted site Berlin \(62 changes\)\n.*\(60 changes\)\n.*network 10.10.1.0\/24\n$/)
+  t.match(
+    out,
+    /Deleted site Berlin \(62 changes\)\n.*Allocated 60 addresses\n.*network 10.10.1.0\/24\n$/,
+  )
   t.match(err, `ipam history --revision ${revision}`)
   t.equal((await cli(`history --revision ${revision}`)).out.trim().split('\n').length, 1 + 62)
   const plain = await admin('GET', '/audit?limit=3')

@@ -70,6 +70,7 @@ const changes: List = {
       ...notBefore(row => row.created_at),
       matches: (row, limit) => row.created_at <= limit,
     },
+    action_of: NOT_SHOWN,
     network: NOT_SHOWN,
     vrf: QUALIFIES,
   },
@@ -187,7 +188,11 @@ export const lists: { readonly [path: string]: List } = {
     },
   },
   '/api/v1/audit': {
-    rules: { since: notBefore(row => row.timestamp), revision: integer(row => row.revision) },
+    rules: {
+      since: notBefore(row => row.timestamp),
+      revision: integer(row => row.revision),
+      action_of: NOT_SHOWN,
+    },
   },
   '/api/v1/changes': changes,
   '/api/v1/custom-fields': fields,
@@ -261,6 +266,8 @@ export const lists: { readonly [path: string]: List } = {
 const reasons: { readonly [reason: string]: string } = {
   'It is a search, whose results are ranked and cut off.':
     '/api/v1/search /api/v1/host-history /api/ips/search',
+  'Its filters are those of /api/v1/changes, and match changes that its rows do not show.':
+    '/api/v1/actions',
   'It is a file, a report or a stream, and has no rows to compare.':
     '/api/v1/export /api/v1/export/warnings /api/v1/addresses/export /api/v1/watch /api/reports/utilization /api/reports/inventory /ipam/statistics/trends',
   'Its parameters name the subject or shape of one answer.':

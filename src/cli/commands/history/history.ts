@@ -10,7 +10,8 @@ import { named } from '../../named-argument.js'
 import { type Column, isHumanReadable, show, showList } from '../../output/output.js'
 import { localTime, time } from '../../output/times.js'
 import { wholeNumber } from '../../parse.js'
-import { nullIfValueRefused } from '../../refusal-kinds.js'
+import { isUnknownRequest, nullIfValueRefused } from '../../refusal-kinds.js'
+import { actionColumns, readActions } from './action-rows.js'
 import { type Listed, readHistory } from './history-pages.js'
 import { changesOf } from './watch.js'
 
@@ -38,7 +39,7 @@ const columns: readonly Column<Row>[] = [
   { title: 'RESOURCE', value: row => row.resource, wide: true },
   {
     title: 'CHANGE',
-    value: row => ('time' in row ? `${row.details}${changesOf(row)}` : summaryOf(row)),
+    value: row => ('time' in row ? `${row.details}${changesOf(row)}` : row.details),
     text: true,
   },
 ]
@@ -82,7 +83,7 @@ export function historyCommand(io: ProcessIo): Command {
       "start time, such as '2026-12-01 15:00' (local unless you add a time zone)",
       time,
     )
-    .option('--revision <n>', 'list all changes of this revision', wholeNumber)
+    .option('--revision <n>', 'list all changes of the action that has this revision', wholeNumber)
     .option(
       '--limit <n>',
       `maximum number of entries (default: ${LIMIT}; with --since or --revision, all)`,
@@ -106,9 +107,7 @@ export function historyCommand(io: ProcessIo): Command {
     }
     if (revision !== undefined) {
       if (ip !== undefined) throw new UsageError('--revision takes no address, MAC or host name')
-      const query = { limit: REVISION_CHANGES_MAX, since: since?.toISOString() }
-      const changes = await readRevision(client, revision, query)
-      const listed = { rows: changes.slice(0, limit), hasMore: changes.length > limit }
+      const listed = await readChangesOfAction(client, revision, period)
       return list(listed, columns, `No changes of revision ${revision} found.`)
     }
     if (ip !== undefined && (LIKE_MAC.test(ip) || !LIKE_ADDRESS.test(ip))) {
@@ -117,12 +116,13 @@ export function historyCommand(io: ProcessIo): Command {
     }
     const where = ip === undefined ? '' : ` of ${ip} in VRF ${options.vrf ?? 'default'}`
     const listsActions = ip === undefined && isHumanReadable(output)
-    const actions = listsActions ? await readActions(client, period) : null
-    const listed: Listed<Row> = actions ?? (await readChanges(client, ip, period))
-    await list(listed, columns, `No changes${where} found.`)
-    const summary = listed.rows.find(isSummary)
-    if (summary !== undefined)
-      io.stderr(`To list the changes of a revision: ipam history --revision ${summary.revision}\n`)
+    const actions = listsActions ? await readActions(client, period).catch(nullIfNoActions) : null
+    if (actions === null)
+      return list(await readChanges(client, ip, period), columns, `No changes${where} found.`)
+    await list(actions, actionColumns, 'No changes found.')
+    const large = actions.rows.find(row => row.change_count > 1)
+    if (large !== undefined)
+      io.stderr(`To list the changes of an action: ipam history --revision ${large.revision}\n`)
   })
 }
 
@@ -145,16 +145,24 @@ async function searchAudit(
   }
 }
 
-/** @returns null as `searchAudit` does */
-function readActions(
+/** Without its search index, or before its upgrade, a node cannot list actions. Its plain list of changes still works. */
+function nullIfNoActions(error: unknown): null {
+  return isUnknownRequest(error) ? null : nullIfSearchFailed(error)
+}
+
+async function readChangesOfAction(
   client: Client,
+  revision: number,
   { since, limit }: Period,
-): Promise<Listed<Api.AuditEntry> | null> {
-  const request = {
-    path: '/api/v1/audit',
-    query: { since: since?.toISOString(), group_by: 'revision' },
-  }
-  return readHistory<Api.AuditEntry>(client, request, { limit }).catch(nullIfSearchFailed)
+): Promise<Listed<Api.AuditEntry>> {
+  const query = { since: since?.toISOString() }
+  const request = { path: '/api/v1/audit', query: { ...query, action_of: revision } }
+  const listed = await readHistory<Api.AuditEntry>(client, request, { limit }).catch(
+    nullIfNoActions,
+  )
+  if (listed !== null) return listed
+  const changes = await readRevision(client, revision, { ...query, limit: REVISION_CHANGES_MAX })
+  return { rows: changes.slice(0, limit), hasMore: changes.length > limit }
 }
 
 function nullIfSearchFailed(error: unknown): null {
