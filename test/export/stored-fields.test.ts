@@ -17,7 +17,7 @@ const tables: Fates = {
   parts:
     'vrfs networks outside_networks claims ranges reservations number_pools number_claims holders other_macs host_servers tags custom_fields zones dns_records',
   history:
-    'changes change_blocks network_changes past_allocations past_numbers past_reservations site_changes action_revisions',
+    'changes change_blocks network_changes past_allocations past_numbers past_reservations site_changes tag_renames action_revisions',
   scans: 'sightings scans',
   sources: 'sources',
   access: 'users api_tokens signing_keys revocations login_failures teams grants zone_keys',

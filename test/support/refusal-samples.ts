@@ -161,6 +161,18 @@ export const refusalSamples: {
   'allocation-rests': { code: 'allocation-rests', id: 4, pool: 'links' },
   'site-not-found': { code: 'site-not-found', name: 'bonn' },
   'site-name-taken': { code: 'site-name-taken', site: 'bonn' },
+  'value-reassigned': {
+    code: 'value-reassigned',
+    kind: 'route-target',
+    value: '65000:1',
+    ownerType: 'vrf',
+    owner: 'blue',
+  },
+  'value-reassigned-hidden': {
+    code: 'value-reassigned-hidden',
+    kind: 'address',
+    value: '10.0.0.53',
+  },
   'vlan-id-taken': { code: 'vlan-id-taken', cidr: '10.3.0.0/24', vlan: 5, pool: 'vlans' },
   'site-in-use': { code: 'site-in-use', name: 'bonn', allocations: 12, reservations: 2 },
   'host-of-other-site': { code: 'host-of-other-site', ip: '10.0.0.5', site: 'berlin' },

@@ -1,5 +1,5 @@
 // Status and messages for each refusal (rejected command) about deleting a site or network, and about undoing that.
-import type { EnabledScopes, LeaseList } from '../../ledger/index.js'
+import type { EnabledScopes, LeaseList, TakenKind } from '../../ledger/index.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import { wholeSeconds } from '../answer/timestamps.js'
 import type { Refusals } from './refusal-table.js'
@@ -34,6 +34,29 @@ function sampleText(first: readonly string[], count: number): string {
   return first.join(', ') + (count > first.length ? ` and ${count - first.length} more` : '')
 }
 
+/** For each kind of old value: what a message calls it, and how it can be freed. */
+const takenValues: Record<TakenKind, readonly [noun: string, remedy: string]> = {
+  address: ['address', 'Move or release the new owner'],
+  network: ['CIDR', 'Resize or delete the new network'],
+  'host-name': ['name', 'Rename that host'],
+  mac: ['MAC address', 'Remove it from that host'],
+  'route-target': ['route target', 'Take it away from the new owner'],
+  'route-distinguisher': ['route distinguisher', 'Take it away from the new owner'],
+  pool: ['pool name', 'Delete the new pool'],
+  tag: ['label', 'Rename that definition'],
+}
+
+/** The words before the name of a value's new owner. */
+const ownerPhrases: { readonly [ownerType: string]: string } = {
+  allocation: 'the host',
+  reservation: 'a reservation of',
+  network: 'the new network',
+  vrf: 'the VRF',
+  number: 'a new allocation in the pool',
+  'number-pool': 'the new pool',
+  tag: 'the definition of',
+}
+
 export const deletionRefusals = {
   'site-not-found': {
     status: 404,
@@ -53,6 +76,22 @@ export const deletionRefusals = {
       `${cidr} had the VLAN id ${vlan}, which now belongs to another VLAN in the pool ${pool}. Release or renumber that VLAN first.`,
     chinese: '该VLAN ID现在属于另一个VLAN',
     fields: ({ cidr, vlan, pool }) => ({ cidr, vlan, pool }),
+  },
+  'value-reassigned': {
+    status: 409,
+    english: ({ kind, value, ownerType, owner }) => {
+      const [noun, remedy] = takenValues[kind]
+      return `The ${noun} ${value} cannot be brought back, because it now belongs to ${ownerPhrases[ownerType]} ${owner}. ${remedy} first, or enter the value yourself if you still want it.`
+    },
+    chinese: '该值现在属于另一个对象，无法恢复',
+    fields: ({ kind, value, ownerType, owner }) => ({ kind, value, owner_type: ownerType, owner }),
+  },
+  'value-reassigned-hidden': {
+    status: 409,
+    english: ({ kind, value }) =>
+      `The ${takenValues[kind][0]} ${value} cannot be brought back, because it now belongs to something outside your scope. Ask an admin or manager.`,
+    chinese: '该值现在属于您权限范围之外的对象，无法恢复',
+    fields: ({ kind, value }) => ({ kind, value }),
   },
   'site-in-use': {
     status: 409,

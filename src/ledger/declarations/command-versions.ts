@@ -299,3 +299,6 @@ export const NAMED_SUCCESSOR_VERSION = 21
 
 /** From this version, the ledger records which revisions form one action, such as an import or a bulk edit. */
 export const ACTION_VERSION = 21
+
+/** From this version, a restore or an undo checks every reference that it writes, and follows renamed tag definitions. */
+export const OLD_REFERENCE_VERSION = 21

@@ -4,6 +4,7 @@ import { Grant, Team } from '../core/access/entities.js'
 import { ApiToken, LoginFailures, Revocation, SigningKey, User } from '../core/access/identity.js'
 import { CustomField, Settings, Tag } from '../core/catalogue/entities.js'
 import { SiteChange } from '../core/catalogue/site-changes.js'
+import { TagRenames } from '../core/catalogue/tag-renames.js'
 import { Range } from '../core/claims/range.js'
 import { Reservation } from '../core/claims/reservation.js'
 import { Network, NumberPool, OutsideNetwork, Vrf } from '../core/entities.js'
@@ -55,6 +56,7 @@ export const genericEntityKinds = {
   scans: Scan,
   zoneKeys: ZoneKey,
   siteChanges: SiteChange,
+  tagRenames: TagRenames,
 }
 
 /** The plain kinds, plus those whose storage interface has extra queries. */

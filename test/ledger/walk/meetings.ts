@@ -140,6 +140,10 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
     'deletion.undo',
     'transaction',
   ],
+  'an old address was reassigned': ['deletion.undo', 'transaction'],
+  'an old host-name was reassigned': ['allocation.restore'],
+  'an old mac was reassigned': ['allocation.restore'],
+  'an old route-target was reassigned': ['transaction'],
   'an admin lists an address by the site of an outer network': ['list'],
   'a member lists an address by the site of an outer network': ['list'],
 }
@@ -155,6 +159,8 @@ export function meetingsOf(reads: Reads, { command, revision }: Step, outcome: O
 }
 
 function refusalEventsOf(command: Command, { refusal }: Outcome & { ok: false }): string[] {
+  const cause = refusal.code === 'step-refused' ? refusal.refusal : refusal
+  if (cause.code === 'value-reassigned') return [`an old ${cause.kind} was reassigned`]
   if (command.type !== 'transaction' || !('step' in refusal)) return [refusal.code]
   return command.steps.slice(0, refusal.step).flatMap(step => {
     if (step.type.startsWith('range.')) return ['a range rolled back']

@@ -28,6 +28,7 @@ import { Mix, type Wish } from './mix.js'
 import { referenceStory } from './reference-stories.js'
 import { Tally } from './tally.js'
 import { abandonedPreview } from './twin.js'
+import { reassignmentStory } from './undo/reassignment-story.js'
 import { nextUndoWish, undoOpening } from './undo/undo-mix.js'
 import { nextVrfCommand, VRF_OPENING } from './vrfs/vrf-mix.js'
 
@@ -177,6 +178,7 @@ async function runEpisode(
     if (newest < VRF_NUMBERS_VERSION) return
     for (const command of VRF_OPENING) take(fromCluster(command))
     for (let left = VRF_STEPS; left > 0; left--) take(fromCluster(await nextVrfCommand(newDraw())))
+    for await (const command of reassignmentStory(newDraw)) take(fromCluster(command))
   }
   try {
     take(fromCluster(GENESIS))

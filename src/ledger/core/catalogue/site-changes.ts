@@ -31,6 +31,11 @@ export type Moment = {
   readonly timeMs?: number
 }
 
+/** Whether the object missed an event. `id` is the event's revision, and one in the moment's own revision counts. */
+export function isAfter({ id, timeMs }: Pick<SiteChange, 'id' | 'timeMs'>, since: Moment): boolean {
+  return id >= since.revision || timeMs > (since.timeMs ?? timeMs)
+}
+
 export type TracedSite = {
   readonly name: string
   /** The site that has this name now is not the one that the object belonged to. */
@@ -97,7 +102,7 @@ export function traceSite(
         deletedUntil = undoneBy
       continue
     }
-    if (id < since.revision && timeMs <= (since.timeMs ?? timeMs)) continue
+    if (!isAfter({ id, timeMs }, since)) continue
     if (!names.some(isMeant)) isAnotherSite ||= isMeant(newName)
     else if (newName === null) wasDeleted = true
     else name = newName

@@ -82,7 +82,7 @@ function warnOfOtherRecord(context: CommandContext, claim: Allocation, name: str
  * Compares MAC addresses if both allocations have one. Otherwise, an allocation of the other address family counts as
  * the same dual-stack host, unless a DHCP client chose its name.
  */
-function isSameHost(claim: Allocation, other: Allocation): boolean {
+export function isSameHost(claim: Allocation, other: Allocation): boolean {
   const [mac, otherMac] = [claim.details?.mac, other.details?.mac]
   return mac && otherMac
     ? shareMac(claim, other)

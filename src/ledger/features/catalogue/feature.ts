@@ -5,13 +5,13 @@ import { catalogueCommands } from './commands.js'
 import { createCustomField, deleteCustomField, updateCustomField } from './custom-fields.js'
 import { updateSettings } from './settings.js'
 import { ofSiteRename, renameSite } from './site-rename.js'
-import { createTag, deleteTag, updateTag } from './tag-catalogue.js'
+import { createTag, deleteTag, editTag } from './tag-catalogue.js'
 
 export const catalogue: Feature<typeof catalogueCommands> = {
   commands: catalogueCommands,
   rules: {
     'tag.create': [createTag],
-    'tag.update': [updateTag],
+    'tag.update': [editTag],
     'tag.delete': [deleteTag],
     'site.rename': [renameSite, 'manage', ofSiteRename],
     'custom-field.create': [createCustomField],

@@ -3,6 +3,7 @@
 import { because, isFailure } from '../../../lib/index.js'
 import { changeDetails, withoutDetails } from '../../core/catalogue/detail-checks.js'
 import { Tag } from '../../core/catalogue/entities.js'
+import { recordTagRename } from '../../core/catalogue/tag-renames.js'
 import { readTags } from '../../core/catalogue/tags.js'
 import { checkLine, checkRevision, checkText } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -39,6 +40,15 @@ export function createTag(context: CommandContext, command: Command<'tag.create'
   catalogue.saveTag(created)
   context.record('tag.created', 'tag', created.id, null, imageOf(Tag, created))
   return answer({ type: 'tag', tag: created })
+}
+
+/** The rule of `tag.update`. A site's rename calls `updateTag` instead, because it keeps a record of its own. */
+export function editTag(context: CommandContext, command: Command<'tag.update'>): Decision {
+  const oldName = context.catalogue.tag(command.id)?.name
+  const decision = updateTag(context, command)
+  const newName = context.catalogue.tag(command.id)?.name
+  if (oldName !== undefined && newName !== undefined) recordTagRename(context, oldName, newName)
+  return decision
 }
 
 export function updateTag(context: CommandContext, command: Command<'tag.update'>): Decision {

@@ -3,6 +3,7 @@ import type { Command } from '../../core/commands.js'
 import { command, since } from '../../declarations/command.js'
 import { DELETION_VERSION, FORCED_DELETION_VERSION } from '../../declarations/command-versions.js'
 import { flag, maybe, number, optional, text } from '../../declarations/field.js'
+import type { RestoreRefusal } from '../restoring/taken-value.js'
 
 /** The token of a preview. The command is refused if it would delete other objects than that preview listed. */
 const ifContents = maybe(text)
@@ -54,6 +55,7 @@ export type DeletionWarning = {
 
 /** `what` is the name of a site or pool, a CIDR or an address. */
 export type DeletionRefusal =
+  | RestoreRefusal
   | { readonly code: 'site-not-found'; readonly name: string }
   /** What is to be restored has a site's name or a VLAN id that has passed to another site or VLAN. */
   | { readonly code: 'site-name-taken'; readonly site: string }

@@ -101,9 +101,15 @@ function readNetwork(text: string): string | Refused {
   return isFailure(cidr) ? invalid('networks', text, cidr.reason) : formatCidr(cidr)
 }
 
-function readSecondary(text: string): Secondary | Refused {
+/** Splits `10.0.0.5:53` or `[fd00::5]:53`, in which the port is optional. Neither part is validated. */
+export function splitSecondary(text: string): { readonly host: string; readonly digits: string } {
   const [, host = text, digits = '53'] =
     /^\[(.*)\](?::(\d+))?$/.exec(text) ?? /^([^:]*):(\d+)$/.exec(text) ?? []
+  return { host, digits }
+}
+
+function readSecondary(text: string): Secondary | Refused {
+  const { host, digits } = splitSecondary(text)
   const address = readAddress('secondaries', host)
   if (isFailure(address)) return address
   const port = Number(digits)

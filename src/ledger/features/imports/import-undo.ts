@@ -138,8 +138,10 @@ function decideUndo(
   if ('deleted' in undoRecord) {
     const { id, createdMs, revision } = undoRecord.deleted
     const command = recordCreation(context, undoRecord.deleted)
+    const step = command && bringBack(context, 'step', command, { revision: importedAt })
+    if (step === null || isFailure(step)) return step
     // With its old id and revision, so that the import that made it can still be undone.
-    return command && createRecord(context, command, { id, createdMs, revision })
+    return createRecord(context, step, { id, createdMs, revision })
   }
   if ('released' in undoRecord) return restoreAllocation(context, restoring(undoRecord))
   if (undoRecord.made === 'number') return releaseNumber(context, undoRecord)

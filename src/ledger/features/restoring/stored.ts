@@ -23,4 +23,5 @@ export type WithTags = {
   readonly tags?: readonly string[] | undefined
   readonly details?: WithTags | null | undefined
   readonly set?: WithTags | undefined
+  readonly aggregate?: string | null | undefined
 }

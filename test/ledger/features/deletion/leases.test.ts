@@ -129,17 +129,27 @@ t.test('a lease returns without its name if another host has taken that', async 
   t.has(world.rows.allocation(LEASE_ID), { status: 'allocated', hostname: null })
 })
 
-t.test('a static address keeps its name, also if another host has taken that', async t => {
-  const world = bonn()
-  world.result(zone('corp.example', { networks: ['10.0.0.0/8'] }))
-  const { id } = world.allocation(withMac(9, HELD, { hostname: 'pc9', force: true }))
-  world.result(setScope(1, [1], { enabled: false, dnsServers: [HELD] }))
-  world.result(forced(deleteWithContents(1)))
-  const undo = undoDeletion(world.revision)
-  world.result(allocate(2, { ip: '10.9.0.1' }, { hostname: 'pc9' }))
-  t.has(world.run(undo), { ok: true, warnings: [{ code: 'name-shared', ip: '10.9.0.1' }] })
-  t.has(world.rows.allocation(id), { status: 'allocated', hostname: 'pc9' })
-})
+t.test(
+  'a static address keeps its name, so the undo waits until no other host has that',
+  async t => {
+    const world = bonn()
+    world.result(zone('corp.example', { networks: ['10.0.0.0/8'] }))
+    const { id } = world.allocation(withMac(9, HELD, { hostname: 'pc9', force: true }))
+    world.result(setScope(1, [1], { enabled: false, dnsServers: [HELD] }))
+    world.result(forced(deleteWithContents(1)))
+    const undo = undoDeletion(world.revision)
+    const other = world.allocation(allocate(2, { ip: '10.9.0.1' }, { hostname: 'pc9' }))
+    t.has(world.refusal(undo), { code: 'value-reassigned', owner: 'pc9 (10.9.0.1)' })
+    world.result({
+      type: 'allocation.update',
+      id: other.id,
+      ifRevision: null,
+      set: { hostname: 'b' },
+    })
+    world.result(undo)
+    t.has(world.rows.allocation(id), { status: 'allocated', hostname: 'pc9' })
+  },
+)
 
 t.test('the undo restores a static address whose MAC has several leases', async t => {
   const world = bonn()
