@@ -40,6 +40,7 @@ import { PREVIEWS } from './features/previews.js'
 import { ranges } from './features/ranges/feature.js'
 import { regions } from './features/regions/feature.js'
 import { reservations } from './features/reservations/feature.js'
+import { reversals } from './features/reversals/feature.js'
 import { sightings } from './features/sightings/feature.js'
 import { sources } from './features/sources/feature.js'
 import { teams } from './features/teams/feature.js'
@@ -64,6 +65,7 @@ const features = [
   zones,
   dhcp,
   deletion,
+  reversals,
   sightings,
   regions,
   personal,

@@ -34,7 +34,7 @@ t.test('deletion', async t => {
     t.equal((await admin('DELETE networks/net-6?dry_run=true')).json.deleted[0].undoable, true)
     t.equal(
       (await admin('DELETE networks/net-3?dry_run=true&to_parent=true')).json.deleted[0].undoable,
-      undefined,
+      true,
     )
   })
 

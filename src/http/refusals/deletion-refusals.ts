@@ -142,4 +142,25 @@ export const deletionRefusals = {
     chinese: '部分对象已恢复或已变化，未恢复任何内容',
     fields: ({ what }) => ({ what }),
   },
+  'filled-since': {
+    status: 409,
+    english: ({ container, what }) =>
+      `Nothing was undone, because ${container} now contains ${what}, which was added or changed later.`,
+    chinese: '其中已有之后添加或修改的对象，未撤销任何内容',
+    fields: ({ container, what }) => ({ container, what }),
+  },
+  'granted-since': {
+    status: 409,
+    english: ({ container }) =>
+      `Nothing was undone, because access to ${container} has been granted since. An admin must revoke that grant first.`,
+    chinese: '之后已授予对它的访问权限，未撤销任何内容',
+    fields: ({ container }) => ({ container }),
+  },
+  'no-way-back': {
+    status: 409,
+    english: ({ what }) =>
+      `Nothing was undone, because ${what} would have no place in the former networks. Move or remove it first.`,
+    chinese: '部分对象在原网段中没有位置，未撤销任何内容',
+    fields: ({ what }) => ({ what }),
+  },
 } satisfies Refusals

@@ -17,6 +17,7 @@ import type { PersonalRefusal, PersonalResult } from '../features/personal/outco
 import type { RangeRefusal } from '../features/ranges/outcomes.js'
 import type { RegionRefusal, RegionResult } from '../features/regions/outcomes.js'
 import type { ReservationRefusal, ReservationResult } from '../features/reservations/outcomes.js'
+import type { ReversalRefusal } from '../features/reversals/commands.js'
 import type { SightingsResult } from '../features/sightings/commands.js'
 import type { SourceRefusal } from '../features/sources/outcomes.js'
 import type { GrantRefusal } from './access/grant-refusals.js'
@@ -43,6 +44,7 @@ export type Refusal =
   | ImportRefusal
   | SourceRefusal
   | DeletionRefusal
+  | ReversalRefusal
   | MoveRefusal
   | ReshapeRefusal
   | RangeRefusal

@@ -24,6 +24,7 @@ const LARGE_COMMANDS: ReadonlyMap<Command['type'], 'refused' | 'batch'> = new Ma
   ['network.move', 'refused'],
   ['network.delete', 'refused'],
   ['network.delete-with-contents', 'refused'],
+  ['merge.undo', 'refused'],
   ['subnet.create', 'refused'],
   ['region.create', 'refused'],
   ['region.retire', 'refused'],

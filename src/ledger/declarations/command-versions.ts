@@ -276,6 +276,9 @@ export const KEPT_LABELS_VERSION = 21
 /** From this version, an undo that renames a site or reshapes a network has the same limit in bytes as other changes. */
 export const UNDO_SIZE_VERSION = 21
 
+/** From this version, an undo can take back a merge, a creation, and the edit of a user, team, pool or setting. */
+export const REVERSAL_VERSION = 21
+
 /** From this version, zones follow a network that grows or moves, if the caller may change them. */
 export const ZONES_FOLLOW_VERSION = 21
 

@@ -22,6 +22,7 @@ import type { poolCommands } from './pools/commands.js'
 import type { rangeCommands } from './ranges/commands.js'
 import type { regionCommands } from './regions/commands.js'
 import type { reservationCommands } from './reservations/commands.js'
+import type { reversalCommands } from './reversals/commands.js'
 import type { sightingCommands } from './sightings/commands.js'
 import type { sourceCommands } from './sources/commands.js'
 import type { accessCommands } from './teams/commands.js'
@@ -49,6 +50,7 @@ export type Descriptions = typeof alertCommands &
   typeof rangeCommands &
   typeof regionCommands &
   typeof reservationCommands &
+  typeof reversalCommands &
   typeof sightingCommands &
   typeof sourceCommands &
   typeof accessCommands &

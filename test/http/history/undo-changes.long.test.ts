@@ -73,12 +73,12 @@ t.test('an undo never overwrites a later change, and a refusal says why', async 
   const harness = await start(t)
   await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' })
   const networkCreated = await lastRevision(harness)
-  t.match(await undo(harness, networkCreated), {
-    status: 409,
-    json: { reason: 'not-undoable', error: /it created a network or pool; delete that instead/ },
-  })
   await harness.call('POST', PATH, { network_id: 'net-1' })
   const allocated = await lastRevision(harness)
+  t.match(await undo(harness, networkCreated), {
+    status: 409,
+    json: { error: /10.0.0.0\/24 now contains 10.0.0.1,/ },
+  })
   await harness.call('PATCH', `${PATH}/alloc-1`, { hostname: 'web' })
   t.match(await undo(harness, allocated), { status: 409, json: { reason: 'changed-since' } })
   t.equal((await undo(harness, 999)).status, 404)

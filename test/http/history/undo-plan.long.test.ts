@@ -1,8 +1,12 @@
-// POST /api/v1/changes/{revision}/undo for ranges, reservations' details, VLANs and reshaped networks.
+// POST /api/v1/changes/{revision}/undo for ranges, reservations' details, VLANs, creations and reshaped networks.
 
 import type { Test } from 'tap'
 import { jobSubmitContext } from '../../../src/effects/job-commands.js'
 import type { Command } from '../../../src/ledger/index.js'
+import { serve } from '../../ledger/dhcp-commands.js'
+import { grant } from '../../ledger/granted.js'
+import { subnet } from '../../ledger/office.js'
+import { block, pool } from '../../ledger/world.js'
 import { entriesOfExport } from '../../support/export-entries.js'
 import { startImportServer } from '../../support/import-server.js'
 import { t } from '../../support/tap.js'
@@ -51,6 +55,19 @@ const grow: Command = { type: 'network.resize', ...first, cidr: '10.0.0.0/23' }
 const shrink: Command = { type: 'network.resize', ...first, cidr: '10.0.0.0/25' }
 const split: Command = { type: 'network.split', ...first, prefixLength: 26 }
 const move: Command = { type: 'network.move', ...first, vrf: 'lab' }
+const merge: Command = { type: 'network.merge', ...first, others: [2] }
+const mia: Command = { type: 'service-account.create', username: 'mia', role: 'member' }
+/** The network 2, with a VLAN, a named gateway, a range and a DHCP scope. */
+const networkWithAll = {
+  type: 'transaction',
+  steps: [
+    ...vlan30.slice(1),
+    { ...subnet('10.0.1.0/24', { gateway: '10.0.1.1' }), vlanClaimId: 1 },
+    allocate('10.0.1.1'),
+    { ...createRange, networkId: 2, first: '10.0.1.200', last: '10.0.1.220' },
+    serve(2, { rangeIds: [2] }),
+  ],
+} as Command
 const contents = [
   editNetwork({ gateway: '10.0.0.254' }),
   allocate('10.0.0.130'),
@@ -72,8 +89,8 @@ async function start(t: Test) {
     }
     return revision
   }
-  await apply(network('10.0.0.0/24'))
   return {
+    firstRevision: await apply(network('10.0.0.0/24')),
     apply,
     undo: (revision = gateway.store.appliedIndex()) =>
       harness.call('POST', `/api/v1/changes/${revision}/undo`, {}),
@@ -114,6 +131,10 @@ const undone: { readonly [name: string]: readonly [before: readonly Command[], c
     'growing a network': [contents, grow],
     'shrinking a network': [[], shrink],
     'moving a network': [[createVrf, ...contents, network('10.0.0.0/26')], move],
+    'merging neighbours': [
+      [...contents, subnet('10.0.1.0/24', { gateway: '10.0.1.1' }), allocate('10.0.1.5')],
+      merge,
+    ],
     'resizing, moving and editing at once': [
       [createVrf],
       { type: 'transaction', steps: [grow, move, editNetwork({ gateway: '10.0.1.1' })] } as Command,
@@ -134,6 +155,57 @@ for (const [name, [before, change]] of Object.entries(undone))
       t.strictSame(await state(), expected)
     }
   })
+
+const undoneOnce: typeof undone = {
+  'creating a network with all that comes with it': [vlan30.slice(0, 1), networkWithAll],
+  "creating a network that adopts its parent's contents and gateway": [
+    contents,
+    subnet('10.0.0.128/25', { gateway: '10.0.0.254' }),
+  ],
+  'creating a network around others, and around an address outside them': [
+    [allocate('10.0.1.5')],
+    network('10.0.0.0/22'),
+  ],
+  'creating a pool': [[], pool('p', '10.8.0.0/16')],
+  'making a network a pool': [[allocate('10.0.0.5')], pool('p', '10.0.0.0/24')],
+  'taking a block': [[pool('p', '10.8.0.0/16')], block('p', 24)],
+  'creating a number pool': [[], vlan30[0] as Command],
+  'creating a VRF': [[], createVrf],
+  'a merge that adopts an address, and passes a DHCP scope on': [
+    [
+      ...vlan30.slice(0, 1),
+      networkWithAll,
+      network('10.0.0.0/21'),
+      allocate('10.0.2.9'),
+      network('10.0.3.0/24'),
+    ],
+    { type: 'network.merge', id: 4, ifRevision: null, others: [2] },
+  ],
+  'giving a network to its parent': [
+    [...contents, subnet('10.0.0.128/25', { gateway: '10.0.0.254' })],
+    { type: 'network.delete', id: 2, ifRevision: null, toParent: true },
+  ],
+}
+
+for (const [name, [before, change]] of Object.entries(undoneOnce))
+  t.test(`${name} is undone`, async t => {
+    const { apply, undo, state } = await start(t)
+    await apply(...before)
+    const old = await state()
+    await apply(change)
+    t.strictNotSame(await state(), old)
+    const { status, text } = await undo()
+    t.equal(status, 200, text)
+    t.strictSame(await state(), old)
+  })
+
+t.test('a host that came after a merge goes to the former network that contains it', async t => {
+  const { apply, undo, get } = await start(t)
+  const revision = await apply(network('10.0.1.0/24'), merge)
+  await apply(allocate('10.0.1.5'))
+  t.equal((await undo(revision)).status, 200)
+  t.match((await get('/api/v1/allocations/alloc-1')).json, { network_id: 'net-2' })
+})
 
 t.test('a split is undone by a merge', async t => {
   const { apply, undo, state } = await start(t)
@@ -176,9 +248,8 @@ t.test('a network whose VLAN is gone gets the bare number back', async t => {
   t.match((await state())[1], { vlan: 30, vlan_pool: undefined })
 })
 
-const merge: Command = { type: 'network.merge', ...first, others: [2] }
 const editPart: Command = { type: 'network.update', id: 3, ifRevision: null, set: { tags: ['x'] } }
-/** The last of `upTo` is undone, after `since`. */
+/** The last of `upTo` is undone, after `since`. If there is none, the creation of the first network is. */
 const refused: readonly (readonly [upTo: readonly Command[], since: readonly Command[], RegExp])[] =
   [
     [[run, open], [allocate('10.0.0.3')], /10.0.0.3/],
@@ -193,14 +264,29 @@ const refused: readonly (readonly [upTo: readonly Command[], since: readonly Com
     [[shrink], [allocate('10.0.0.200')], /changed-since/],
     [[split], [editPart], /changed-since/],
     [[createVrf, move], [allocate('10.0.0.5', 'lab')], /changed-since/],
-    [[network('10.0.1.0/24'), merge], [], /10.0.1.0\/24 was merged into 10.0.0.0\/23/],
+    [[network('10.0.1.0/24'), merge], [allocate('10.0.0.255')], /10.0.0.255 would have no place/],
+    [[network('10.0.3.0/24'), merge], [allocate('10.0.1.7')], /now contains 10.0.1.7,/],
+    [[network('10.0.1.0/24'), merge], [editNetwork({ tags: ['x'] })], /changed-since/],
+    [[network('10.0.0.128/25')], [allocate('10.0.0.130')], /now contains 10.0.0.130,/],
+    [[network('10.0.0.0/23')], [network('10.0.1.0/24')], /now contains 10.0.1.0\/24,/],
+    [[], [reserve], /now contains 10.0.0.140,/],
+    [[], [createRange], /now contains 10.0.0.200/],
+    [[], [editNetwork({ tags: ['x'] })], /changed-since/],
+    [[mia, network('10.0.1.0/24')], [grant(1, 'view', '10.0.1.0/25')], /granted since/],
+    [[pool('p', '10.8.0.0/16')], [block('p', 24)], /now contains 10.8.0.0\/24,/],
+    [[pool('p', '10.0.0.0/24')], [block('p', 28)], /now contains 10.0.0.0\/28,/],
+    [[pool('p', '10.8.0.0/16'), block('p', 24)], [network('10.8.0.0/25')], /block-in-use/],
+    [vlan30.slice(0, 1), vlan30.slice(1), /vlans now contains 30,/],
+    [[createVrf], [allocate('10.0.0.5', 'lab')], /vrf-in-use/],
+    [[mia, createVrf], [grant(1, 'view', { kind: 'vrf', id: 2, cidr: null })], /granted since/],
+    [[...vlan30.slice(0, 1), networkWithAll], [editNetwork({ vlanClaimId: 1 })], /vlan-in-use/],
     [[{ type: 'network.delete', ...first }], [allocate('10.0.0.5')], /were taken.*10.0.0.5/],
   ]
 
 t.test('an undo that cannot be done says why, and changes nothing', async t => {
   for (const [upTo, since, message] of refused) {
-    const { apply, undo, state } = await start(t)
-    const revision = await apply(...upTo)
+    const { apply, undo, state, firstRevision } = await start(t)
+    const revision = upTo.length === 0 ? firstRevision : await apply(...upTo)
     await apply(...since)
     const before = await state()
     t.match(await undo(revision), { status: 409, text: message })

@@ -106,6 +106,8 @@ const referringFields: {
   'reservation.place': null,
   'reservation.cancel': null,
   'network.merge': null,
+  'creation.undo': null,
+  'merge.undo': null,
   'tag.create': null,
   'tag.update': null,
   'tag.delete': null,

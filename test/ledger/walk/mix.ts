@@ -43,7 +43,7 @@ const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number]
   ['sightings.record', /^(sightings|undo|reservation\.(cancel|drop|convert))/, 0.3],
   ['pool.create', /^(pool|block|sweep)/, 0.3],
   ['region.create', /^(region|host|comment|country|tags|job)/, 0.15],
-  ['deletion.undo', /^(site\.delete|network\.delete)/, 0.3],
+  ['deletion.undo', /^(site\.delete|network\.delete|creation|merge)/, 0.3],
   ['import.create', /^(import|source)/, 0.2],
   ['number-pool.create', /^(number|transaction|undo)/, 0],
   ['number.allocate', /^(number|subnet\.update)/, 0.25],
@@ -217,7 +217,8 @@ function undoOfRecentChange(draw: Draw, amongLast = UNDONE_CHANGES_MAX): Command
     hasNameRules: hasPromises(draw.reads),
     hasTtlRights: (draw.reads.cluster()?.commandVersion ?? 1) >= TTL_RIGHTS_VERSION,
   }
-  const context = { userId: null, nowMs: draw.nowMs, ...rules, ...lookups }
+  const version = draw.reads.cluster()?.commandVersion ?? 1
+  const context = { userId: null, nowMs: draw.nowMs, version, ...rules, ...lookups }
   const { steps: opposites, rest } = oppositesOf(draw, [...changes.values()])
   const steps = rest
     .map(change => undoStepsOf(change, context))

@@ -139,7 +139,7 @@ function isRemoval(
 }
 
 /** Unless the history names its creator, the network belongs to the user who deleted it. */
-function networkOf({ revision }: CommandContext, changes: readonly Removal[]): Network {
+export function networkOf({ revision }: CommandContext, changes: readonly Change[]): Network {
   const own = changes.filter(({ entity }) => entity === 'network')
   const { before, origin } = own[0] as Removal
   const last = (own.at(-1) as Removal).before

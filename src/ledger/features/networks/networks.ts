@@ -254,7 +254,13 @@ export function dropNetwork(context: CommandContext, node: NetworkNode, holds: P
       imageOf(Network, finalState),
     )
   }
-  const image = imageOf(Network, finalState)
+  recordDeletion(context, finalState)
+}
+
+/** Records one or two changes, from which an undo can restore the network. */
+export function recordDeletion(context: CommandContext, network: Network): void {
+  const { id } = network
+  const image = imageOf(Network, network)
   const extraFields = fieldsMissingFromImage(context, network)
   const lastImage = { ...image, ...extraFields }
   if (extraFields !== null) context.record('network.updated', 'network', id, image, lastImage)

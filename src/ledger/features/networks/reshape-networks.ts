@@ -18,7 +18,11 @@ import type { Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import type { ClaimStretch } from '../../core/ports.js'
 import { READS_MAX, readsSpent, spendReads } from '../../core/read-budget.js'
-import { CARRY_VERSION, PROMISE_VERSION } from '../../declarations/command-versions.js'
+import {
+  CARRY_VERSION,
+  PROMISE_VERSION,
+  REVERSAL_VERSION,
+} from '../../declarations/command-versions.js'
 import { CHANGES_PER_REVISION, COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
@@ -41,7 +45,7 @@ import { impactOf } from './impact/impact.js'
 import { checkNoNameVanishes } from './impact/names.js'
 import { planLabelsAfterReshaping } from './kept-labels.js'
 import { effectsOf, type Prepared } from './network-effects.js'
-import { enclosingBlockStateOf } from './networks.js'
+import { enclosingBlockStateOf, fieldsMissingFromImage } from './networks.js'
 import {
   checkBlocksEmpty,
   distribute,
@@ -103,7 +107,10 @@ export function prepareReshaping(
   if (isFailure(withheldIds)) return withheldIds
   const sideEffectCount =
     carryChangeCount(carry) + cutChangeCount(grantCuts) + withheldIds.size + labels.size
-  const refused = checkRoomInHistory(context, changeCountOf(sources, plans) + sideEffectCount)
+  const refused = checkRoomInHistory(
+    context,
+    changeCountOf(context, sources, plans) + sideEffectCount,
+  )
   if (refused !== null) return refused
   const deleted = asked === null ? (before.find(({ id }) => id !== heirId) ?? null) : null
   const reshaping = {
@@ -207,9 +214,16 @@ function checkRoomInHistory({ version }: CommandContext, rows: number): Refused 
 }
 
 /** How many changes the networks and their contents make. */
-function changeCountOf(sources: readonly NetworkNode[], plans: readonly TargetPlan[]): number {
+function changeCountOf(
+  context: CommandContext,
+  sources: readonly NetworkNode[],
+  plans: readonly TargetPlan[],
+): number {
   const keptIds = new Set(plans.map(({ target }) => target.id))
-  let count = sources.filter(({ network }) => !keptIds.has(network.id)).length
+  const deleted = sources.filter(({ network }) => !keptIds.has(network.id))
+  let count = deleted.length
+  if (context.version >= REVERSAL_VERSION)
+    count += deleted.filter(({ network }) => fieldsMissingFromImage(context, network)).length
   count += losingGateways(sources, plans).length
   for (const plan of plans) {
     const { claims, reservations, ranges, adoption } = plan

@@ -12,6 +12,7 @@ import { displaceClients } from '../../core/dns/lease-names.js'
 import { isUnpublished } from '../../core/dns/published.js'
 import { Network } from '../../core/entities.js'
 import { withNameAuthor } from '../../core/hosts/name-author.js'
+import { REVERSAL_VERSION } from '../../declarations/command-versions.js'
 import { imageOf } from '../../declarations/record.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { withholdNames } from '../dns/arriving-names.js'
@@ -19,7 +20,7 @@ import { writeGrantCuts } from '../teams/grant-cuts.js'
 import { adopt } from './adoption.js'
 import { writeCarry } from './carry/carry.js'
 import { keepFormerGateway } from './former-gateways.js'
-import { enclosingBlockStateOf, writeKeptLabels } from './networks.js'
+import { enclosingBlockStateOf, recordDeletion, writeKeptLabels } from './networks.js'
 import {
   leavesVrf,
   losingGateways,
@@ -58,7 +59,8 @@ function applyPlans(
     if (keptIds.has(network.id)) continue
     rows.networks.delete(network.id)
     context.state.holdings.networkDeleted(network)
-    context.record('network.deleted', 'network', network.id, imageOf(Network, network), null)
+    if (context.version >= REVERSAL_VERSION) recordDeletion(context, network)
+    else context.record('network.deleted', 'network', network.id, imageOf(Network, network), null)
   }
   return plans.map(plan => {
     const old = before.get(plan.target.id) ?? null

@@ -165,16 +165,22 @@ function removePoolKeepNetwork(context: CommandContext, node: NetworkNode): Deci
       endDeletedBlock(context, claim, deletion)
     } else endHold(context, claim, 'pool-deleted')
   }
+  return removePoolFacet(context, node)
+}
+
+/** The pool must have no live or held blocks. */
+export function removePoolFacet(context: CommandContext, node: NetworkNode): Decision {
+  const { rows, space, timeMs, revision } = context
+  const { network } = node
   const after = { ...network, pool: null, updatedMs: timeMs, revision }
   rows.networks.save(after)
   context.record(
     'pool.deleted',
     'network',
-    networkId,
+    network.id,
     imageOf(Network, network),
     imageOf(Network, after),
   )
-  // This comes last because it cannot be rolled back, and recording a change can still exceed the limit in bytes.
   space.removePool(node, after)
   return done()
 }

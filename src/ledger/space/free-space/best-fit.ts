@@ -71,8 +71,8 @@ export class BestFit implements BlockChoice {
     return new BestFit(space)
   }
 
-  close(): void {
-    this.#space.observe(null)
+  close(): () => void {
+    return this.#space.stopObserver()
   }
 
   #startIn({ first, last }: AddressRange, exponent: number): bigint {

@@ -20,8 +20,8 @@ export interface BlockChoice {
   remembers(claim: EndedClaim): boolean
   /** The same strategy for another free space of the same range. It learns of the ended claims from this one. */
   appliedTo(space: FreeSpace): BlockChoice
-  /** Stops observing the free space. */
-  close(): void
+  /** Stops observing the free space. @returns an undo function, to be called when the free space is as it is now */
+  close(): () => void
 }
 
 /** @param ended past claims of the network since its strategy was set, in (revision, id) order. */

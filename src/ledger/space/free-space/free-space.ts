@@ -125,6 +125,13 @@ export class FreeSpace {
     this.#observer = observer
   }
 
+  /** @returns a function that brings the observer back */
+  stopObserver(): () => void {
+    const observer = this.#observer
+    this.observe(null)
+    return () => this.observe(observer)
+  }
+
   /** Calls the listener whenever addresses become free. @returns a function that removes the listener */
   onRelease(listener: (part: AddressRange) => void): () => void {
     this.#releaseListeners ??= new Set()

@@ -101,9 +101,13 @@ export class LeastRecentlyReleased implements BlockChoice {
     return new LeastRecentlyReleased(space, [], this)
   }
 
-  close(): void {
+  close(): () => void {
     this.#sharers.delete(this)
-    this.#space.observe(null)
+    const resume = this.#space.stopObserver()
+    return () => {
+      this.#sharers.add(this)
+      resume()
+    }
   }
 
   /**

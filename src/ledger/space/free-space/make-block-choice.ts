@@ -31,6 +31,6 @@ function statelessChoice(space: FreeSpace, strategy: StatelessStrategy): BlockCh
     ended: () => () => {},
     remembers: () => false,
     appliedTo: other => statelessChoice(other, strategy),
-    close: () => {},
+    close: () => () => {},
   }
 }

@@ -217,15 +217,15 @@ export class AddressSpace {
     const { network: old, choice, space } = node
     const edges = unusableEdges(node).filter(edge => edge !== null)
     for (const edge of edges) space.release(edge.first, edge.last)
-    choice?.close()
+    const reopen = choice?.close()
     node.network = network
     this.register(node)
     this.initStrategy(node, ended)
     this.undo.push(() => {
-      assert(choice === null, 'the strategy of a pool is not set in an attempt')
       this.unregister(node)
       node.choice?.close()
-      node.choice = null
+      node.choice = choice
+      reopen?.()
       node.network = old
       this.register(node)
       for (const edge of edges) space.take(edge.first, edge.last)
@@ -234,18 +234,24 @@ export class AddressSpace {
 
   /** Removes the network's pool, which must have no live or held blocks. The edges are marked as taken again. */
   removePool(node: NetworkNode, network: Network): void {
-    const { pool } = node.network
-    assert(pool !== null && network.pool === null, 'a pool is taken from a network that has one')
-    node.choice?.close()
+    const { network: old, choice, space } = node
+    assert(
+      old.pool !== null && network.pool === null,
+      'a pool is taken from a network that has one',
+    )
+    const reopen = choice?.close()
     node.choice = null
-    this.pools.delete(pool.name)
+    this.pools.delete(old.pool.name)
     node.network = network
     this.groups.networkChanged(node)
-    for (const edge of unusableEdges(node)) {
-      if (edge !== null) node.space.take(edge.first, edge.last)
-    }
+    const edges = unusableEdges(node).filter(edge => edge !== null)
+    for (const edge of edges) space.take(edge.first, edge.last)
     this.undo.push(() => {
-      throw new Error('a pool is not taken from its network in an attempt')
+      for (const edge of edges) space.release(edge.first, edge.last)
+      node.network = old
+      node.choice = choice
+      reopen?.()
+      this.register(node)
     })
   }
 

@@ -1,9 +1,12 @@
-// Undoes a resize, move or split by the opposite command, which takes the networks' contents back with it.
+// Undoes a resize, move, split or merge by the opposite command, which takes the networks' contents back with it.
 
 import {
   type Image,
+  type Merge,
+  mergeIn,
   networkRange,
   parseCidr,
+  REVERSAL_VERSION,
   rangeContains,
   type TransactionStep,
 } from '../../../ledger/index.js'
@@ -11,15 +14,21 @@ import { because, isFailure, type Reason, type Why } from '../../../lib/index.js
 import type { Reads } from '../../../store/index.js'
 import { occupantPages } from '../../addresses/addresses.js'
 import { Refused, ServiceRefused } from '../../refusals.js'
+import { createdKindOf, inRemovalOrder } from './creations.js'
 import { aroundShrinking } from './dhcp.js'
 import { changedFields, SOURCE_FIELDS, undoNetworkEdit, wasMarkedByImport } from './edits.js'
 import { undoGrant } from './grants.js'
-import type { NetChange } from './steps.js'
+import { keepAgain, type NetChange } from './steps.js'
 
 type Opposite = Extract<
   TransactionStep,
   { type: 'network.resize' | 'network.move' | 'network.merge' }
 >
+
+type PartialPlan = {
+  readonly steps: readonly TransactionStep[]
+  readonly rest: readonly NetChange[]
+}
 
 const PLACE_FIELDS: ReadonlySet<string> = new Set([
   'network_id',
@@ -33,14 +42,15 @@ const PLACE_FIELDS: ReadonlySet<string> = new Set([
  * @returns the opposite commands, and the changes that they do not undo
  * @throws ServiceRefused
  */
-export function undoReshaping(
-  reads: Reads,
-  changes: readonly NetChange[],
-): { readonly steps: readonly TransactionStep[]; readonly rest: readonly NetChange[] } {
+export function undoReshaping(reads: Reads, changes: readonly NetChange[]): PartialPlan {
   const networks = changes.filter(({ entity }) => entity === 'network')
+  const canReverse = (reads.cluster()?.commandVersion ?? 1) >= REVERSAL_VERSION
+  const merge = canReverse ? mergeIn(networks) : null
+  if (merge !== null) return undoMerge(changes, merge)
   const deleted = networks.find(({ before, after }) => before !== null && after === null)
   if (deleted !== undefined) throw notUndoable(whyNotRestored(deleted, networks))
   const reshaped = networks.filter(change => differs(change, 'cidr') || differs(change, 'vrf_id'))
+  if (reshaped.length === 0 && canReverse) return aroundCreations(changes)
   if (reshaped.length === 0) {
     const created = networks.find(({ before }) => before === null)?.after
     if (created && changes.some(hasOnlyMoved))
@@ -73,6 +83,47 @@ export function undoReshaping(
     (change.entity === 'network' && ids.has(change.id))
   const grants = changes.filter(({ entity }) => entity === 'grant').map(undoGrant)
   return { steps: [...grants, ...steps], rest: changes.filter(change => !isUndone(change)) }
+}
+
+/** The ledger restores the networks, and gives them their contents. */
+function undoMerge(changes: readonly NetChange[], { id, formers }: Merge): PartialPlan {
+  const { revision } = changes[0] as NetChange
+  const ids = new Set(formers.map(image => image.id))
+  const grants = changes.filter(({ entity }) => entity === 'grant')
+  const others = changes.filter(
+    change => change.entity !== 'grant' && !(change.entity === 'network' && ids.has(change.id)),
+  )
+  const { steps, rest } = withoutArrivals(others, new Set([id]))
+  const merge = { type: 'merge.undo', id, ifRevision: revision, revision } as const
+  return { steps: [...grants.map(undoGrant), merge, ...steps], rest }
+}
+
+/** The step that removes a new network also gives back what the network adopted. */
+function aroundCreations(changes: readonly NetChange[]): PartialPlan {
+  const created = changes.filter(change => createdKindOf(change) === 'network')
+  const { steps, rest } = withoutArrivals(changes, new Set(created.map(({ id }) => id)))
+  return { steps, rest: inRemovalOrder(rest) }
+}
+
+/**
+ * Leaves out what only moved into these networks.
+ * @returns with the steps that keep the addresses again which the networks displaced, each in its former network
+ */
+function withoutArrivals(changes: readonly NetChange[], ids: ReadonlySet<unknown>): PartialPlan {
+  if (ids.size === 0) return { steps: [], rest: changes }
+  const isDisplaced = ({ entity, before, after }: NetChange): boolean =>
+    entity === 'reservation' &&
+    before?.status === 'active' &&
+    after?.status === 'cancelled' &&
+    Boolean(after.kept && !after.discovered)
+  const hasArrived = (change: NetChange): boolean =>
+    ids.has(change.after?.network_id) && hasOnlyMoved(change)
+  return {
+    steps: changes
+      .filter(isDisplaced)
+      .map(({ before }) => keepAgain(before as Image, Number(before?.network_id))),
+    rest: changes.filter(change => !isDisplaced(change) && !hasArrived(change)),
+  }
 }
 
 function whyNotRestored({ before }: NetChange, networks: readonly NetChange[]): Reason {

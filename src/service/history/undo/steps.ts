@@ -11,7 +11,9 @@ import type {
   MentionedAs,
   TransactionStep,
 } from '../../../ledger/index.js'
+import { REVERSAL_VERSION } from '../../../ledger/index.js'
 import { because, becauseIt, isMarkedHidden, routeValuesIn, type Why } from '../../../lib/index.js'
+import { createdKindOf, undoCreation } from './creations.js'
 import { leaseObstacleOf, undoScopeAndEdit } from './dhcp.js'
 import {
   reservationChanges,
@@ -32,6 +34,8 @@ export type NetChange = {
   /** null if the entity did not exist. */
   readonly before: Image | null
   readonly after: Image | null
+  /** Whether the same entry created a network, pool or VRF. */
+  readonly isWithCreation?: boolean
 }
 
 export type UndoStep = {
@@ -44,6 +48,8 @@ export type UndoStep = {
 export type UndoContext = {
   readonly userId: number | null
   readonly nowMs: number
+  /** The cluster's command version. */
+  readonly version: number
   /** Whether the same caller made the change within the last few minutes. */
   readonly isFresh: boolean
   /** False if the caller depends on grants and undoes another's change: she must not bring back what that took away. */
@@ -59,6 +65,10 @@ export const SCANS_DECIDE =
 /** @returns the undo steps, or a phrase explaining why the change cannot be undone */
 export function undoStepsOf(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
   if (wasMarkedByImport(change)) return 'an import changed its source or marks: undo that import'
+  // The pool was only created to hold the request's number, and does no harm when it is empty.
+  if (isNewHiddenPool(change)) return []
+  const created = context.version >= REVERSAL_VERSION ? createdKindOf(change) : null
+  if (created !== null) return [undoCreation(change, created)]
   switch (change.entity) {
     case 'allocation':
       return undoAllocation(change, context)
@@ -77,15 +87,14 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
     default:
       if (isVrfEdit(change))
         return [{ command: undoVrfEdit(change), frees: addsRouteValue(change) }]
-      // The pool was only created to hold the request's number, and does no harm when it is empty.
-      if (isNewHiddenPool(change)) return []
       return because('undo-kind', { entity: change.entity })
   }
 }
 
 /** Whether a transaction step can undo the change; later changes may still prevent the undo. */
-export function mayBeUndone({ entity, before, after }: Change): boolean {
+export function mayBeUndone({ entity, before, after }: Change, version: number): boolean {
   if (wasMarkedByImport({ before, after })) return false
+  if (createdKindOf({ entity, before, after }) !== null) return version >= REVERSAL_VERSION
   if (entity === 'network') return before !== null && after !== null
   if (entity === 'allocation' && leaseObstacleOf(before, after) !== null) return false
   if (entity === 'allocation') return isAllocated(before) || isAllocated(after)
@@ -202,19 +211,7 @@ function undoReservation(change: NetChange, context: UndoContext): readonly Undo
     const command = { type: 'reservation.drop', ...place } as const
     return [{ command, frees: true }]
   }
-  if (image?.kept) {
-    const mentionedAs = image.mentioned_as as MentionedAs | undefined
-    const fields = { uid: randomUUID(), reason: String(reason), expiresMs: null }
-    const command = {
-      type: 'reservation.add',
-      ...place,
-      ...fields,
-      keptBy: String(holder),
-      ...(mentionedAs && { mentionedAs }),
-      ...(image.former_gateway === true && { isFormerGateway: true }),
-    } as const
-    return [{ command, frees: false }]
-  }
+  if (image?.kept) return [{ command: keepAgain(image, networkId), frees: false }]
   const isCallersReservation =
     holderId === null ? context.userId === null : holderId === context.userId
   if (!isCallersReservation) return because('undo-not-yours', { holder: String(holder) })
@@ -231,6 +228,22 @@ function undoReservation(change: NetChange, context: UndoContext): readonly Undo
   return [{ command, frees: false }]
 }
 
+/** For a reservation that only keeps automatic choice away from an address. */
+export function keepAgain(image: Image, networkId: number): TransactionStep {
+  const mentionedAs = image.mentioned_as as MentionedAs | undefined
+  return {
+    type: 'reservation.add',
+    networkId,
+    ip: String(image.ip),
+    uid: randomUUID(),
+    reason: String(image.reason),
+    expiresMs: null,
+    keptBy: String(image.holder),
+    ...(mentionedAs && { mentionedAs }),
+    ...(image.former_gateway === true && { isFormerGateway: true }),
+  }
+}
+
 function undoNumber(change: NetChange): readonly UndoStep[] | Why {
   const { revision, before, after } = change
   if (isAllocated(before) && isAllocated(after)) return asUpdateSteps([undoNumberEdit(change)])
@@ -238,7 +251,9 @@ function undoNumber(change: NetChange): readonly UndoStep[] | Why {
     return 'the number was neither allocated nor released'
   const [pool, value] = [String(after?.pool_name), String(after?.value)]
   if (after?.status === 'allocated') {
-    const command = { type: 'number.release', pool, value, ifRevision: revision } as const
+    // A VLAN that came with a new network must stay if other networks have joined it.
+    const terms = { pool, value, ...(change.isWithCreation && { unlessUsed: true }) }
+    const command = { type: 'number.release', ...terms, ifRevision: revision } as const
     return [{ command, frees: true }]
   }
   const text = (field: string) => (typeof after?.[field] === 'string' ? after[field] : null)

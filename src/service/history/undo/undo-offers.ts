@@ -1,5 +1,10 @@
 // Decides for which changes the history offers an undo. Later changes may still prevent that undo.
-import { type Change, isRestorableDeletion } from '../../../ledger/index.js'
+import {
+  type Change,
+  isRestorableDeletion,
+  mergeIn,
+  REVERSAL_VERSION,
+} from '../../../ledger/index.js'
 import { isOwnImport } from '../../access/ownership.js'
 import type { Access } from '../../access.js'
 import { visitInSlices } from '../../time-slicer.js'
@@ -67,7 +72,7 @@ function hasChangesLeft({ service }: Access, revision: number): boolean {
 }
 
 /**
- * A deletion cannot be judged by its own change. For example, a merge also deletes networks, but cannot be undone. So
+ * A deletion cannot be judged by its own change. For example, that of a region cannot be undone. So
  * this reads each revision that deleted a network or a number pool, once.
  * @returns a test for any of `changes`
  */
@@ -88,14 +93,15 @@ export async function readUndoOffers(
         ofRevision.push(change)
         yield null
       }
-      if (isRestorableDeletion(ofRevision, version)) restorable.add(revision)
+      const isMerge = version >= REVERSAL_VERSION && mergeIn(ofRevision) !== null
+      if (isMerge || isRestorableDeletion(ofRevision, version)) restorable.add(revision)
     }
   }
   await visitInSlices(access, examineRevisions(), () => {})
   return change =>
     isDeletion(change)
       ? restorable.has(change.revision)
-      : change.action === 'site.renamed' || mayBeUndone(change)
+      : change.action === 'site.renamed' || mayBeUndone(change, version)
 }
 
 function isDeletion({ action }: Change): boolean {

@@ -1,7 +1,12 @@
 // `dry_run`: answers what a command would do to networks, and submits nothing.
 
 import { Type } from '@sinclair/typebox'
-import type { DeletionPreview, NetworkCommand, NetworkEffects } from '../../../../ledger/index.js'
+import {
+  type DeletionPreview,
+  type NetworkCommand,
+  type NetworkEffects,
+  REVERSAL_VERSION,
+} from '../../../../ledger/index.js'
 import { dryRunOfNetworks, type Reads } from '../../../../service/index.js'
 import { listOf, noExtraFields } from '../../../answer/schema-parts.js'
 import { view } from '../../../answer/view.js'
@@ -63,7 +68,8 @@ export async function answerDryRun(
   const effects = await dryRunOfNetworks(call.access, command, write)
   const isPlainDeletion = command.type === 'network.delete' && !command.toParent
   const hasNoRegion = effects.deleted.every(({ region }) => region === null)
-  const isUndoable = isPlainDeletion && hasNoRegion
+  const isUndoable =
+    (isPlainDeletion || call.app.commandVersion() >= REVERSAL_VERSION) && hasNoRegion
   const body = DryRun.toJson({ ...effects, isUndoable }, call.view.reads)
   if (command.type !== 'network.delete' || effects.impact) return { status: 200, body }
   return { status: 200, body, headers: takeWarningsAsHeader(call) }
