@@ -54,9 +54,9 @@ function undoNetwork(context: CommandContext, node: NetworkNode, revision: numbe
   if (isFailure(cuts)) return cuts
   const refused = writeOrRollBack(context, () => {
     writeGrantCuts(context, cuts)
-    moveReservations(context, node, homes, null)
+    moveReservations(context, homes, null)
     dropNetwork(context, node, NO_HOLDS)
-    giveBackToParent(context, node, homes)
+    giveBackToParent(context, network, homes)
     return null
   })
   return refused ?? done()

@@ -49,6 +49,8 @@ export type Placed<Item> = {
 }
 
 export type Homes = {
+  /** The network around. A node forgets its parent when it is removed. */
+  readonly parent: NetworkNode | null
   /** The claims that stay in the former network with the same id, and so were not read. */
   readonly staying: readonly ClaimStretch[]
   readonly claims: readonly Placed<Allocation>[]
@@ -89,7 +91,7 @@ export function findHomes(context: CommandContext, removal: Removal): Homes | Re
     const rows = Math.max(node.liveClaims + node.reservations, TRANSACTION_ROWS_MAX + 1)
     return refuse({ code: 'too-many-rows', rows, rowsMax: TRANSACTION_ROWS_MAX })
   }
-  const homes = { staying, claims, reservations, ranges }
+  const homes = { parent: node.parent, staying, claims, reservations, ranges }
   return checkRoomAround(context, node, homes) ?? homes
 }
 

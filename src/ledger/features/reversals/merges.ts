@@ -47,7 +47,7 @@ import {
   writeOrRollBack,
 } from './moving-back.js'
 
-/** Answers like a transaction, with one result for each former network. */
+/** Answers with the network that keeps its id. */
 export function undoMerge(context: CommandContext, command: Command<'merge.undo'>): Decision {
   const { id, revision } = command
   const node = context.space.node(id)
@@ -70,8 +70,8 @@ export function undoMerge(context: CommandContext, command: Command<'merge.undo'
     writeFormers(context, removal, homes)
     return checkLabels() ?? checkHolders(context, formers)
   })
-  const results = formers.toReversed().map(network => ({ type: 'network', network }) as const)
-  return refused ?? answer({ type: 'transaction', results })
+  const network = formers.find(one => one.id === id) as Network
+  return refused ?? answer({ type: 'network', network })
 }
 
 /** @returns the networks as they must be written now, smallest first */
@@ -238,10 +238,10 @@ function writeFormers(context: CommandContext, { node, formers }: Removal, homes
     }
     const enclosure = isInBlock ? 'live' : 'none'
     adopt(context, former, { moved: [], reservations: [], ranges: [], enclosure }, inherited)
-    moveReservations(context, node, homes, former)
+    moveReservations(context, homes, former)
     const to = space.node(former.id) as NetworkNode
     moveClaimsAndRanges(context, { from: merged, to }, homes, former)
   }
-  moveReservations(context, node, homes, null)
-  giveBackToParent(context, node, homes)
+  moveReservations(context, homes, null)
+  giveBackToParent(context, merged, homes)
 }

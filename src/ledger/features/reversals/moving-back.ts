@@ -32,11 +32,10 @@ export function writeOrRollBack(
 /** Call it while the network exists, because its deletion would end some kinds of reservation. */
 export function moveReservations(
   context: CommandContext,
-  { parent }: NetworkNode,
   homes: Homes,
   home: Network | null,
 ): void {
-  const networkId = (home ?? parent?.network)?.id ?? null
+  const networkId = (home ?? homes.parent?.network)?.id ?? null
   for (const one of itemsFor(homes.reservations, home)) {
     const moved = { ...one, networkId, revision: context.revision }
     if (one.networkId !== networkId) replaceReservation(context, 'reservation.moved', one, moved)
@@ -44,13 +43,9 @@ export function moveReservations(
 }
 
 /** Call it once the network has left the address space, and `moveReservations` has changed the reservations' rows. */
-export function giveBackToParent(
-  context: CommandContext,
-  removed: NetworkNode,
-  homes: Homes,
-): void {
+export function giveBackToParent(context: CommandContext, network: Network, homes: Homes): void {
   const { space } = context
-  const { network, parent } = removed
+  const { parent } = homes
   if (parent !== null)
     for (const one of itemsFor(homes.reservations, null)) space.reserve(parent, networkRange(one))
   const claims = itemsFor(homes.claims, null)

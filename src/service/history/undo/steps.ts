@@ -140,7 +140,13 @@ function undoNetwork(change: NetChange): readonly UndoStep[] | Why {
   if (before === null) return 'it created a network or pool; delete that instead'
   // No step restores a network. The ledger has its own command for the deletions that can be undone.
   if (after === null) return because('undo-deleted', { cidr: String(before.cidr) })
-  return undoScopeAndEdit(change)
+  const steps = undoScopeAndEdit(change)
+  // An edit without values or a revision does nothing, but would fail once a new network has been removed.
+  const isEmptyEdit = ({ command }: UndoStep): boolean =>
+    command.type === 'network.update' &&
+    command.ifRevision === null &&
+    Object.keys(command.set).length === 0
+  return typeof steps === 'string' ? steps : steps.filter(step => !isEmptyEdit(step))
 }
 
 function undoAllocation(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
