@@ -176,6 +176,7 @@ export {
   isMadeAsAggregate,
   isMarkedHidden,
   isMarkedRange,
+  RD_FIELD,
   rangeMarker,
   rdIn,
   searchableValues,

@@ -24,6 +24,7 @@ export const hiddenMarker = { unseen: true } as const
 export const isMarkedHidden = (fields: Fields): boolean => fields?.unseen === true
 
 /** A VRF's route distinguisher, which users set. The ledger keeps it unique; NetBox's API and imports find VRFs by it. */
+export const RD_FIELD = 'rd'
 export const rdIn = (fields: Fields): string | null => fields?.rd?.toString() ?? null
 
 /** Whose required custom fields a thing must have. */

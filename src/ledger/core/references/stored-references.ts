@@ -1,6 +1,7 @@
 // Declares every stored field that refers to something else, for the objects that a restore or an undo can write.
 // `bringBack` checks each of them by its kind. test/ledger/features/restoring/stored-references.test.ts fails for a
 // stored field that is neither declared here nor listed there as plain.
+import { RD_FIELD } from '../../../lib/index.js'
 
 /** What a value refers to, and so how it can come to mean something else. */
 export type ReferenceKind =
@@ -57,7 +58,7 @@ export const storedReferences = {
   vrf: {
     ...details,
     name: 'unique',
-    'customFields.rd': 'route-distinguisher',
+    [`customFields.${RD_FIELD}`]: 'route-distinguisher',
     'customFields.import_targets': 'route-target',
     'customFields.export_targets': 'route-target',
   },
