@@ -15,7 +15,12 @@ export async function answerUnderDryRunPrefix(
   call: Call,
   input: Parameters<Route['handle']>[1],
 ): Promise<Answer> {
-  if (route.previewable) await dryRun(call.access, () => answerOf(route, call, input))
+  let answer: Answer = { status: 200, body: '{"dry_run":true}' }
+  const handle = async (): Promise<void> => {
+    const own = await answerOf(route, call, input)
+    if (route.previewable === 'answers' && own !== null) answer = own
+  }
+  if (route.previewable) await dryRun(call.access, handle)
   else if (!route.paths.includes(PROBE_PATH)) throw new ServiceRefused({ code: 'no-dry-run' })
-  return { status: 200, body: '{"dry_run":true}' }
+  return answer
 }

@@ -134,9 +134,10 @@ type RouteMetadata = {
   readonly reader?: Reader
   /**
    * Can be sent under `/dry-run`. The handler then ends at its first accepted command, so it must have no other effect
-   * before that, and must add its own warnings before it submits.
+   * before that, and must add its own warnings before it submits. With `answers`, the handler submits nothing while
+   * `access.rehearsal` is set, and its own answer is sent.
    */
-  readonly previewable?: true
+  readonly previewable?: true | 'answers'
   /** Accepts If-Match. */
   readonly conditional?: boolean
   /**

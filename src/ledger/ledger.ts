@@ -94,11 +94,7 @@ export class Ledger {
    */
   execute(request: Request, { revision, timeMs }: LogEntryStamp): Outcome {
     const stamp = { revision, timeMs: this.#clusterTimeMs(timeMs) }
-    return this.sessions.once(
-      request,
-      revision,
-      () => checkPrincipal(this.state, request, stamp) ?? this.decide(request, stamp),
-    )
+    return this.sessions.once(request, revision, () => this.decide(request, stamp))
   }
 
   /**
@@ -107,9 +103,15 @@ export class Ledger {
    * @param stamp its time is the cluster time
    */
   rehearse(request: Request, stamp: LogEntryStamp): Outcome {
-    const run = (): Outcome =>
-      checkPrincipal(this.state, request, stamp) ?? this.decide(request, stamp)
-    return rolledBack(this.rows, needsOwnLedger(request.command) ? null : this.state, run)
+    return this.rehearseAll([request], stamp)[0] as Outcome
+  }
+
+  /** Like `rehearse`, for requests in consecutive log entries. Each sees the effects of the earlier ones. */
+  rehearseAll(requests: readonly Request[], { revision, timeMs }: LogEntryStamp): Outcome[] {
+    const memory = requests.some(({ command }) => needsOwnLedger(command)) ? null : this.state
+    const run = (): Outcome[] =>
+      requests.map((one, index) => this.decide(one, { revision: revision + index, timeMs }))
+    return rolledBack(this.rows, memory, run)
   }
 
   /**
@@ -117,8 +119,7 @@ export class Ledger {
    * @returns null if the command is too large, or if `needsOwnLedger` and it passes its first checks
    */
   tryToRehearse(request: Request, stamp: LogEntryStamp, limits = TRIAL_LIMITS): Outcome | null {
-    const run = (trial: Trial): Outcome =>
-      checkPrincipal(this.state, request, stamp) ?? this.decide(request, stamp, trial)
+    const run = (trial: Trial): Outcome => this.decide(request, stamp, trial)
     return rolledBack(this.rows, this.state, () => new Trial(limits, admitToTrial).run(run))
   }
 
@@ -355,12 +356,11 @@ export class Ledger {
     return { revision, originalRevision: revision, ok: false, refusal: { code: 'internal-error' } }
   }
 
-  /** Replays the outcome of a known Idempotency-Key, or else checks the caller's grants and runs the rule. */
-  private decide(
-    request: Request,
-    { revision, timeMs }: LogEntryStamp,
-    trial: Trial | null = null,
-  ): Outcome {
+  /** Checks the caller. Then replays the outcome of a known Idempotency-Key, or checks her grants and runs the rule. */
+  private decide(request: Request, stamp: LogEntryStamp, trial: Trial | null = null): Outcome {
+    const unauthorized = checkPrincipal(this.state, request, stamp)
+    if (unauthorized !== null) return unauthorized
+    const { revision, timeMs } = stamp
     const version = Math.max(request.version, this.version())
     const context = new CommandContext(
       this.rows,

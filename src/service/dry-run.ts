@@ -10,6 +10,8 @@ import {
   type NetworkCommand,
   type NetworkEffects,
   type Outcome,
+  type Refusal,
+  type Warning,
 } from '../ledger/index.js'
 import { assert } from '../lib/index.js'
 import { NoRoomError, type Preview, type PreviewQuestion } from '../store/index.js'
@@ -31,7 +33,7 @@ export type DryRun = {
 }
 
 /** What a dry run wants to know besides the outcome. */
-type Extras = Pick<PreviewQuestion, 'effectsOf' | 'contentsOf'>
+type Extras = Pick<PreviewQuestion, 'effectsOf' | 'contentsOf' | 'following'>
 
 /** Unwinds a write whose command would be accepted, since the code after it expects to find the change. */
 class Accepted extends Error {}
@@ -72,6 +74,31 @@ export async function dryRunOfNetworks(
   })
   assert(effects !== undefined, 'the write has submitted its command')
   return effects
+}
+
+/**
+ * Rehearses commands in order, each with the effects of the accepted ones before it.
+ * @returns for each command, its refusal or null. They are not yet filtered for the caller. @throws Refused, ServiceRefused
+ */
+export async function refusalsOfSequence(
+  access: Access,
+  [first, ...following]: readonly Command[],
+): Promise<{ readonly refusals: (Refusal | null)[]; readonly warnings: Warning[] }> {
+  let outcomes: readonly Outcome[] = []
+  if (first !== undefined)
+    await rehearsing(
+      access,
+      () => access.submit(first, null),
+      async (_, ask) => {
+        const answer = await ask(following.length === 0 ? {} : { following })
+        outcomes = [answer.outcome, ...(answer.following ?? [])]
+        throw new Accepted()
+      },
+    )
+  return {
+    refusals: outcomes.map(outcome => (outcome.ok ? null : outcome.refusal)),
+    warnings: outcomes.flatMap(outcome => (outcome.ok && outcome.warnings) || []),
+  }
 }
 
 /** @returns null if `write` has ended without an accepted command */
@@ -143,10 +170,12 @@ async function preview(
     requireVersion(store.reads, Math.max(version, commandVersionOf(command, principal)))
     return { ...asked, principal, origin, nowMs: service.nowMs() }
   }
-  const tried = await previews.rules.run(callerKey, signal, async () => {
+  const tryHere = async (): Promise<Preview | null> => {
     await service.heavyWork.turn('preview')
     return store.tryPreview(await currentQuestion(), signal)
-  })
+  }
+  // Work is split into several commands only if it is large.
+  const tried = asked.following ? null : await previews.rules.run(callerKey, signal, tryHere)
   if (tried !== null) return tried
   // Small previews need not wait while this one runs in another thread.
   endTurn()

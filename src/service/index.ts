@@ -224,7 +224,17 @@ export { startPosition, WHOLE_REVISION } from './history/changes/position.js'
 export { changeSeenBy, isForEveryone } from './history/changes/readers.js'
 export { ANY_CHANGE } from './history/changes/search-changes.js'
 export type { WatchEnd, WatchSink } from './history/changes/watcher.js'
-export { undoRevision } from './history/undo/undo.js'
+export { type Conflict, planActionUndo } from './history/undo/action/action-plan.js'
+export { partsOf } from './history/undo/action/commands.js'
+export { totalOf, type UndoCounts } from './history/undo/action/counts.js'
+export {
+  countImportUndo,
+  importOfAction,
+  stayingRowsOf,
+} from './history/undo/action/import-action.js'
+export { UNDO_CHANGES_MAX } from './history/undo/action/read-action.js'
+export { type UndoReport, undoAction } from './history/undo/action/undo-action.js'
+export { isChangedSince, undoRevision } from './history/undo/undo.js'
 export { type ActionSample, readActionOffers, readUndoOffers } from './history/undo/undo-offers.js'
 export { historyStartMs, type PastOccupant, type Tenure, whoHad } from './history/who-had.js'
 export { freeKept } from './imports/free-kept.js'

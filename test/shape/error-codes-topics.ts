@@ -116,6 +116,10 @@ export const topics: readonly Topic[] = [
       'change-not-found': 'No change is recorded for the revision that you asked to undo.',
       'not-undoable': 'This kind of change cannot be undone; the message says why.',
       'changed-since': 'Some of the objects were changed again later, so nothing was undone.',
+      'undo-conflicts':
+        'Some objects of the action cannot be undone, so nothing was. `conflicts` lists them, and `skip_conflicts` undoes the others.',
+      'already-undone': 'An earlier undo has undone the whole action.',
+      'undo-too-large': 'The action has more than `max` changes. Undo its revisions one by one.',
       'history-pruned':
         'The changes to undo or watch have been deleted from the audit log, which now begins at `oldest_revision`. To resume watching, read the current state and start from its revision.',
     },

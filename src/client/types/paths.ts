@@ -573,6 +573,15 @@ export type Paths = {
       answer: Api.Action
     }
   }
+  '/api/v1/actions/{revision}/undo': {
+    POST: {
+      params: {
+        revision: string | number
+      }
+      body?: Api.ActionUndo
+      answer: Api.ActionUndone
+    }
+  }
   '/api/v1/addresses': {
     GET: {
       query?: {

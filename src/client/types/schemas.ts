@@ -221,6 +221,34 @@ export type ActionTitleFields = {
   readonly zone?: string | undefined
 }
 
+export type ActionUndo = {
+  readonly skip_conflicts?: boolean | undefined
+}
+
+export type ActionUndone = {
+  readonly state: 'undone' | 'interrupted' | 'running'
+  readonly counts: {
+    readonly released: { readonly [name: string]: number }
+    readonly restored: { readonly [name: string]: number }
+    readonly reverted: { readonly [name: string]: number }
+    readonly deleted: { readonly [name: string]: number }
+  }
+  readonly undone_count: number
+  readonly remaining_count: number
+  readonly skipped: ReadonlyArray<UndoConflict>
+  readonly skipped_count: number
+  readonly import_id?: string | undefined
+  readonly error?:
+    | {
+        readonly code: string
+        readonly message: string
+        readonly details: { readonly [name: string]: unknown }
+      }
+    | undefined
+  readonly dry_run?: boolean | undefined
+  readonly warnings?: ReadonlyArray<Warning> | undefined
+}
+
 export type Activity = {
   readonly action: string
   readonly ip_address: string
@@ -4571,6 +4599,14 @@ export type TriedWebhook = {
 }
 
 export type Undo = { readonly [name: string]: unknown }
+
+export type UndoConflict = {
+  readonly resource: string | null
+  readonly subject: string
+  readonly code: string
+  readonly message: string
+  readonly details: { readonly [name: string]: unknown }
+}
 
 export type UnreadNotifications = {
   readonly unread_count: number

@@ -116,7 +116,7 @@ function isInvalid({ reason }: ApiError): boolean {
 const SEARCH_RETRY_SECONDS = 2
 
 /** An `outcome` of 'known' means the request had no effect; 'unknown' means it may still be applied. */
-function toApiError(call: Call, error: unknown): ApiError {
+export function toApiError(call: Call, error: unknown): ApiError {
   if (error instanceof ApiError) return error
   if (error instanceof Refused) return refusalError(call, error)
   if (error instanceof ServiceRefused) return serviceError(error.refusal)

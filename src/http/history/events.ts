@@ -89,7 +89,12 @@ export function auditEntry(change: Audited): string | null {
 }
 
 /** The human-readable subject of a change, for clients that build a translated version of `details`. */
-function subjectOf({ entity, entityId, before, after }: Change) {
+export function subjectOf({
+  entity,
+  entityId,
+  before,
+  after,
+}: Pick<Change, 'entity' | 'entityId' | 'before' | 'after'>) {
   const image = after ?? before ?? {}
   const noSubject = { subject: null, hostname: null, network_id: null }
   const networkId = typeof image.network_id === 'number' ? formatId.network(image.network_id) : null
@@ -140,7 +145,7 @@ function descriptionOf(change: Change): string | undefined {
   return special ?? entry.details(change.after ?? change.before ?? {}, change)
 }
 
-function resourceOf({ entity, entityId }: Change): string {
+export function resourceOf({ entity, entityId }: Pick<Change, 'entity' | 'entityId'>): string {
   switch (entity) {
     case 'cluster':
       return 'cluster'

@@ -165,6 +165,15 @@ const serviceErrors: ServiceErrors = {
       `A part of revision ${revision} is no longer kept, so nothing was undone.`,
       { oldest_revision: oldestRevision },
     ),
+  'already-undone': ({ revision }) =>
+    new ApiError(409, 'already-undone', `The action of revision ${revision} is already undone.`),
+  'undo-too-large': ({ max }) =>
+    new ApiError(
+      409,
+      'undo-too-large',
+      `The action has more than ${max} changes, which is too many for one undo. Undo its revisions one by one, newest first.`,
+      { max },
+    ),
   'not-undoable': ({ why }) =>
     new ApiError(409, 'not-undoable', `This cannot be undone: ${asReason(why).text}.`).withWhy(why),
   'changed-since': ({ revision }) =>

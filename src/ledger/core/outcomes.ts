@@ -234,12 +234,19 @@ export type Refusal =
     }
   | { readonly code: 'revision-mismatch'; readonly expected: number; readonly actual: number }
   | { readonly code: 'idempotency-key-reused' }
-  /** One step was refused, so none was applied. */
-  | { readonly code: 'step-refused'; readonly step: number; readonly refusal: Refusal }
+  /** One step was refused, so none was applied. Only an undo goes on to find the `others`. */
+  | {
+      readonly code: 'step-refused'
+      readonly step: number
+      readonly refusal: Refusal
+      readonly others?: readonly StepRefusal[]
+    }
   /** The request's session has ended or no longer waits for it, so the request had no effect. */
   | { readonly code: 'stale-request' }
   /** The command's rule has a bug, and nothing was changed. No details, as they could differ between nodes. */
   | { readonly code: 'internal-error' }
+
+export type StepRefusal = { readonly step: number; readonly refusal: Refusal }
 
 /** `ip`: address blocks; `number`: RT, RD, VLAN, ASN. Each kind has its own namespace. */
 export type PoolKind = 'ip' | 'number'

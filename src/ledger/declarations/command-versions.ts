@@ -305,3 +305,6 @@ export const ACTION_VERSION = 21
 
 /** From this version, a restore or an undo checks every reference that it writes, and follows renamed tag definitions. */
 export const OLD_REFERENCE_VERSION = 21
+
+/** From this version, one transaction can undo several revisions, and its refusal then lists all refused steps. */
+export const ACTION_UNDO_VERSION = 21

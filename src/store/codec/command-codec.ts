@@ -138,6 +138,7 @@ export function encodeCommand(command: Command): unknown[] {
         code,
         command.steps.map(encodeStep),
         ...(command.undoes === undefined ? [] : [command.undoes]),
+        ...(command.stepRevisions === undefined ? [] : [command.stepRevisions]),
       ]
     case 'prune':
       return [
@@ -211,6 +212,7 @@ function readCommand(type: Command['type'], fields: FieldReader): Command {
         type,
         steps: fields.list(readStep),
         ...(fields.hasMore() && { undoes: fields.count() }),
+        ...(fields.hasMore() && { stepRevisions: fields.numbers() }),
       }
     case 'prune':
       return readPrune(fields)

@@ -1,5 +1,6 @@
 // Answers one dry run with a ledger: the node's own, or one on a copy of the state.
 import {
+  type Command,
   type DeletionCommand,
   type DeletionPreview,
   isPreviewable,
@@ -18,6 +19,8 @@ export type PreviewQuestion = Pick<Request, 'command' | 'principal' | 'origin'> 
   readonly effectsOf?: NetworkCommand
   /** The command, if the caller wants to know what it would delete. */
   readonly contentsOf?: DeletionCommand
+  /** Commands to rehearse after it, each with the effects of the earlier ones. They need the method `rehearse`. */
+  readonly following?: readonly Command[]
 }
 
 export type Preview = {
@@ -26,6 +29,8 @@ export type Preview = {
   readonly effects?: NetworkEffects
   /** The same for `contentsOf`. */
   readonly contents?: DeletionPreview
+  /** The outcomes of the question's `following`. */
+  readonly following?: readonly Outcome[]
 }
 
 /** A rehearsal bypasses the sessions, which only keep a command from being applied twice. */
@@ -38,13 +43,20 @@ export type PreviewMethod = 'rehearse' | 'tryToRehearse'
 export function previewWith(
   ledger: Ledger,
   method: PreviewMethod,
-  { command, principal, origin, nowMs, effectsOf, contentsOf }: PreviewQuestion,
+  { command, principal, origin, nowMs, effectsOf, contentsOf, following }: PreviewQuestion,
   appliedIndex: number,
 ): Preview | null {
-  assert(isPreviewable(command), 'the command can be rolled back')
+  const commands = [command, ...(following ?? [])]
+  assert(commands.every(isPreviewable), 'the commands can be rolled back')
   const version = ledger.version()
   const request = { ...NO_SESSION, version, origin, principal, idempotency: null, command }
-  const rehearsed = ledger[method](request, { revision: appliedIndex + 1, timeMs: nowMs })
+  const stamp = { revision: appliedIndex + 1, timeMs: nowMs }
+  if (following !== undefined) {
+    const requests = commands.map(one => ({ ...request, command: one }))
+    const [outcome, ...later] = ledger.rehearseAll(requests, stamp)
+    return { outcome: outcome as Outcome, following: later }
+  }
+  const rehearsed = ledger[method](request, stamp)
   if (rehearsed === null) return null
   // Clients wait for the revisions that they are told, so the answer must not name one that may never exist.
   const outcome = { ...rehearsed, revision: appliedIndex, originalRevision: appliedIndex }

@@ -340,6 +340,7 @@ const native: Classes = {
   listVrfAlerts: list('alerts'),
   export: list('export?format=json'),
   exportWarnings: list('export/warnings?format=json'),
+  undoAction: allocate('POST actions/{revision}/undo', {}, newAddress),
   undoChanges: allocate('POST changes/{revision}/undo', {}, newAddress),
 
   listImports: job('GET imports'),

@@ -1,6 +1,7 @@
 import type { StepCommand } from '../../core/commands.js'
 import { type CommandDescription, PLAIN, packedByHand, since } from '../../declarations/command.js'
-import { RESTORE_VERSION } from '../../declarations/command-versions.js'
+import { ACTION_UNDO_VERSION, RESTORE_VERSION } from '../../declarations/command-versions.js'
+import { TRANSACTION_ROWS_MAX, TRANSACTION_STEPS_MAX } from '../../declarations/limits.js'
 import type {
   CreateAllocationCommand,
   ReleaseAllocationCommand,
@@ -51,7 +52,17 @@ export type TransactionCommand = {
   readonly steps: readonly TransactionStep[]
   /** The revision that the steps undo. Their values are then from that time, and were not chosen by the caller. */
   readonly undoes?: number
+  /**
+   * The revision that each step undoes, of which `undoes` is the first. The steps of one revision are adjacent. With
+   * this field, a refusal lists all refused steps.
+   */
+  readonly stepRevisions?: readonly number[]
 }
+
+/** With `stepRevisions`, this `ifRevision` requires that an earlier step of the same transaction wrote the object. */
+export const WRITTEN_BY_UNDO = 0
+
+export const transactionLimits = { stepsMax: TRANSACTION_STEPS_MAX, rowsMax: TRANSACTION_ROWS_MAX }
 
 export const transactionCommands: {
   readonly transaction: CommandDescription<Omit<TransactionCommand, 'type'>>
@@ -59,5 +70,6 @@ export const transactionCommands: {
   transaction: packedByHand<TransactionCommand>(32, 3, 'steps', {
     steps: PLAIN,
     undoes: since(RESTORE_VERSION, PLAIN),
+    stepRevisions: since(ACTION_UNDO_VERSION, PLAIN),
   }),
 }

@@ -20,6 +20,7 @@ import { iterateChangesOf, lastChangeOf } from './reads.js'
 const LARGE_CHANGES_MIN = 32
 
 export type ChangesToUndo = {
+  readonly revision: number
   readonly changes: readonly Change[]
   /** What the caller sees of each change, or null. A change that is wholly visible maps to itself. */
   readonly seen: ReadonlyMap<Change, Change | null>
@@ -33,13 +34,31 @@ export async function readChangesToUndo(access: Access, revision: number): Promi
   const last = lastChangeOf(store, revision)
   if (last === null) throw new ServiceRefused({ code: 'change-not-found', revision })
   if (last.n + 1 >= LARGE_CHANGES_MIN) await requireMayUndo(access, last)
-  const seen = new Map<Change, Change | null>()
-  await visitInSlices(access, iterateChangesOf(store, revision), change => {
-    seen.set(change, seenOf(access, change))
-  })
-  if ([...seen.values()].every(change => change === null))
-    throw new ServiceRefused({ code: 'change-not-found', revision })
-  return { changes: [...seen.keys()], seen, isComplete: seen.size === last.n + 1 }
+  const [read] = await readRevisionsToUndo(access, [revision])
+  if (read !== undefined && [...read.seen.values()].some(change => change !== null)) return read
+  throw new ServiceRefused({ code: 'change-not-found', revision })
+}
+
+/** Reads the revisions whatever the caller sees of them, and without a limit on their size. */
+export async function readRevisionsToUndo(
+  access: Access,
+  revisions: readonly number[],
+): Promise<ChangesToUndo[]> {
+  const { store } = access.service.internal
+  const read: ChangesToUndo[] = []
+  function* readChanges(): Generator<Change> {
+    for (const revision of revisions) {
+      const count = (lastChangeOf(store, revision)?.n ?? 0) + 1
+      const seen = new Map<Change, Change | null>()
+      for (const change of iterateChangesOf(store, revision, count)) {
+        seen.set(change, seenOf(access, change))
+        yield change
+      }
+      read.push({ revision, changes: [...seen.keys()], seen, isComplete: seen.size === count })
+    }
+  }
+  await visitInSlices(access, readChanges(), () => {})
+  return read
 }
 
 function seenOf({ rights, service }: Access, change: Change): Change | null {

@@ -17,13 +17,21 @@ export function lastChangeOf({ reads }: View, revision: number): Change | null {
   return last?.revision === revision ? last : null
 }
 
-/** Like `retainedChangesOf`, but reads page by page, so that the caller can pause. */
-export function* iterateChangesOf(view: View, revision: number): Generator<Change> {
+/**
+ * Like `retainedChangesOf`, but reads page by page, so that the caller can pause.
+ * @param count the number of changes if it is known, which saves reading those of later revisions
+ */
+export function* iterateChangesOf(
+  view: View,
+  revision: number,
+  count: number = PAGE_ROWS,
+): Generator<Change> {
+  const pageRows = Math.min(PAGE_ROWS, count + 1)
   // `n: -1` is the position just before the revision's first change.
   for (let n = -1; ; ) {
-    const page = view.reads.changesAfter({ revision, n }, PAGE_ROWS)
+    const page = view.reads.changesAfter({ revision, n }, pageRows)
     yield* page.filter(row => row.revision === revision)
-    const last = page.at(PAGE_ROWS - 1)
+    const last = page.at(pageRows - 1)
     if (last?.revision !== revision) return
     n = last.n
   }

@@ -31,6 +31,8 @@ const CHANGED_SINCE: ReadonlySet<string> = new Set([
 
 export type UndoRefusal =
   | Obstacle
+  | { readonly code: 'already-undone'; readonly revision: number }
+  | { readonly code: 'undo-too-large'; readonly max: number }
   | { readonly code: 'change-not-found'; readonly revision: number }
   | { readonly code: 'partly-pruned'; readonly revision: number; readonly oldestRevision: number }
 
@@ -97,7 +99,7 @@ export function requireWhole(
 /** Refuses early what the ledger would refuse. @param changes without the grant cuts @throws Refused, GatewayError */
 export async function requireRights(
   access: Access,
-  changes: readonly Change[],
+  changes: readonly Pick<Change, 'entity'>[],
   steps: readonly TransactionStep[],
 ): Promise<void> {
   const identities = access.service.internal.store.reads.identities()

@@ -169,6 +169,7 @@ const updateRange = defineRoute({
   conditional: true,
   body: RangePatch,
   example: { last: '10.0.0.59' },
+  links: { undoAction: { revision: '$response.header.IPAM-Action-Revision' } },
   sends: ['Location'],
   answers: { 200: theRange },
   handle: async (call, { body }) => {

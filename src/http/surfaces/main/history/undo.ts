@@ -1,9 +1,7 @@
 // POST /api/v1/changes/{revision}/undo: atomically undoes everything that one request did.
 
 import { Type } from '@sinclair/typebox'
-import { becauseIt } from '../../../../lib/index.js'
 import { expectResult, undoRevision } from '../../../../service/index.js'
-import { invalidValueError } from '../../../answer/api-error.js'
 import { noExtraFields } from '../../../answer/schema-parts.js'
 import { submit } from '../../../commands/submit.js'
 import { defineRoute, type Route } from '../../../route.js'
@@ -11,6 +9,8 @@ import { ErrorBody } from '../schemas.js'
 import { undoSiteRename } from '../sites/site-rename.js'
 import { TransactionResult } from '../transactions/transaction-schemas.js'
 import { presentResult } from '../transactions/transactions.js'
+import { undoWholeAction } from './action-undo.js'
+import { revisionOf } from './revision-parameter.js'
 
 const undo = defineRoute({
   method: 'POST',
@@ -36,7 +36,7 @@ const undo = defineRoute({
     410: { description: 'History has lost a part of the revision.', schema: ErrorBody },
   },
   handle: async (call, { body }) => {
-    const revision = revisionOf(call.param('revision'))
+    const revision = revisionOf(call)
     const renamedBack = await undoSiteRename(call, revision, body)
     if (renamedBack !== null) return renamedBack
     const { result, headers } = await undoRevision(call.access, revision, command =>
@@ -51,10 +51,4 @@ const undo = defineRoute({
   },
 })
 
-/** @throws ApiError 400 */
-function revisionOf(text: string): number {
-  if (/^[1-9]\d{0,14}$/.test(text)) return Number(text)
-  throw invalidValueError('revision', text, becauseIt('whole-number'))
-}
-
-export const undoRoutes: readonly Route[] = [undo]
+export const undoRoutes: readonly Route[] = [undo, undoWholeAction]

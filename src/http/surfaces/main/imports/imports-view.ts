@@ -240,7 +240,7 @@ function whyNotApplied(access: Access, type: string, refusal: Refusal): Clause[]
     : [wordRefusal(access, refusal)]
 }
 
-function whyNotUndone(access: Access, why: WhyKept): Clause {
+export function whyNotUndone(access: Access, why: WhyKept): Clause {
   if (why.code === 'revision-mismatch') return clause('row-changed-since')
   if (why.code === 'network-stays') return clause('row-network-stays')
   if (why.code === 'subnet-stays') return clause('row-subnet-stays')
