@@ -94,6 +94,7 @@ t.test('teams and grants in the web console', { skip: noBrowser }, async t => {
     await page.getByLabel('Level').selectOption('manage')
     await button(page, 'Grant').click()
     await button(page, 'Revoke Team servers 10.1.0.0/16').click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click()
     await page.getByText('is revoked').waitFor()
     await button(page, /^Undo/).click()
     await page.getByRole('row', { name: 'Team servers 10.1.0.0/16 Manage' }).waitFor()

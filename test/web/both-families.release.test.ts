@@ -1,6 +1,8 @@
 // Allocates an IPv4 and an IPv6 address at once, in a real browser against a real node.
+
 import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
+import { confirmUndo } from './undo-response.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
 t.test('a host gets both addresses or neither', { skip: noBrowser }, async t => {
@@ -47,8 +49,7 @@ t.test('a host gets both addresses or neither', { skip: noBrowser }, async t => 
   t.same(await addresses(), ['10.2.0.10', '2001:db8:2::1'])
   await page.locator('.warnings').getByText('2001:db8:2::/64 is deprecated').waitFor()
 
-  const undone = page.waitForResponse(/allocations\/bulk/)
   await page.getByRole('button', { name: 'Undo' }).last().click()
-  await undone
+  await confirmUndo(page)
   t.same(await addresses(), [])
 })

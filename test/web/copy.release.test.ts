@@ -37,4 +37,5 @@ t.test('a site is copied with both families', { skip: noBrowser }, async t => {
   await world.post('api/v1/allocations', { ip: '10.1.10.5' })
   await page.getByRole('button', { name: 'Undo', exact: true }).click()
   await page.getByText('10.1.0.0/16: it contains a subnet that stays').waitFor()
+  t.match(await page.locator('.undo-import').textContent(), /\?2 entries stay:.*Everything else/)
 })

@@ -119,7 +119,7 @@ t.test('DNS in the console', { skip: noBrowser }, async t => {
       ns_ttl: 86400,
       secondaries: ['127.0.0.1:26999'],
     })
-    const undone = page.waitForResponse(response => response.request().method() === 'PATCH')
+    const undone = undoResponse(page)
     await button(page, 'Undo').click()
     await undone
     t.match(await world.get(ZONE), { ...kept, ttl: 60, ns_ttl: null })

@@ -31,14 +31,17 @@ t.test('cluster membership in the web console', { skip: noBrowser }, async t => 
     return (status as { members: { node_id: number }[] }).members.map(({ node_id: id }) => id)
   }
 
-  await t.test('leadership is transferred, and Undo transfers it back', async t => {
+  await t.test('leadership is transferred', async t => {
     const { leader_id } = (await world.get('api/v1/cluster/status')) as { leader_id: number }
     const newLeader = leader_id === 1 ? 2 : 1
     await page.getByRole('link', { name: `Node ${newLeader}` }).click()
     await page.getByRole('button', { name: 'Make leader' }).click()
     await row(newLeader, 'Leader').waitFor()
     // The page is served by node 1, which must be the leader for the following tests.
-    if (newLeader !== 1) await page.getByRole('button', { name: 'Undo' }).click()
+    if (newLeader !== 1) {
+      await page.getByRole('link', { name: 'Node 1' }).click()
+      await page.getByRole('button', { name: 'Make leader' }).click()
+    }
     await row(1, 'Leader').waitFor()
     t.match(await world.get('api/v1/cluster/status'), { leader_id: 1 })
   })

@@ -102,7 +102,7 @@ t.test('two sites', { skip: noBrowser || needs('dig').skip }, async t => {
       const undoButton = page.locator('.notice').getByRole('button', { name: 'Undo' })
       await undoButton.waitFor()
       t.same(await answers(), [])
-      await Promise.all([page.waitForResponse(/\/transactions$/), undoButton.click()])
+      await Promise.all([undoResponse(page), undoButton.click()])
       t.same(await answers(), inBerlin)
     }
   })

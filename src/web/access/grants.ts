@@ -1,11 +1,13 @@
-// Grants: their words, and giving and revoking them with undo.
+// Grants: their words, and giving and revoking them.
+
 import { useQuery } from '@tanstack/react-query'
+import { Action } from '../api/action'
 import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Grant, Scope } from '../api/types'
+import { announce } from '../parts/announce'
 import { useWholeList } from '../parts/useData'
 import { t } from '../ui/i18n'
-import { showNotice } from '../ui/Notice'
 
 export const grantsKey = ['grants']
 
@@ -57,13 +59,12 @@ export const useGrantsOfUser = (user: string): readonly Grant[] | undefined =>
     staleTime: 0,
   }).data?.grants
 
-async function report(text: string, undo: () => Promise<unknown>): Promise<void> {
-  const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: grantsKey })
-  showNotice(text, () => undo().then(refresh))
-  await refresh()
-}
+const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: grantsKey })
 
-const wordsOf = (grant: NewGrant) => ({ name: holderText(grant), scope: scopeText(grant.scope) })
+export const wordsOf = (grant: NewGrant) => ({
+  name: holderText(grant),
+  scope: scopeText(grant.scope),
+})
 
 /** @param further scopes that get the same level, and those of the limits that they can have */
 export async function createGrant(body: NewGrant, further: readonly Scope[] = []): Promise<void> {
@@ -71,24 +72,21 @@ export async function createGrant(body: NewGrant, further: readonly Scope[] = []
     throw new Refusal(400, t('lengthOfOneFamily'), 'prefix_length_min')
   const ofPool = { ...body, addresses_max: null, prefix_length_min: null }
   const bodies = [body, ...further.map(scope => ({ ...(scope.pool ? ofPool : body), scope }))]
+  const action = new Action()
   const grants: Grant[] = []
   for (const body of bodies)
-    grants.push(await call({ method: 'POST', path: '/api/v1/grants', body }))
+    grants.push(await call({ method: 'POST', path: '/api/v1/grants', body }, { action }))
   const scope = grants.map(grant => scopeText(grant.scope)).join(', ')
-  await report(t('grantGiven', { name: holderText(body), scope }), async () => {
-    for (const { id } of grants)
-      await call({ method: 'DELETE', path: '/api/v1/grants/{id}', params: { id } })
-  })
+  announce(action, t('grantGiven', { name: holderText(body), scope }))
+  await refresh()
 }
 
 export async function revokeGrant(grant: Grant): Promise<void> {
-  const { id, user, team, scope, level, own_only, addresses_max, prefix_length_min } = grant
-  await call({ method: 'DELETE', path: '/api/v1/grants/{id}', params: { id } })
-  await report(t('grantRevoked', wordsOf(grant)), () =>
-    call({
-      method: 'POST',
-      path: '/api/v1/grants',
-      body: { user, team, scope, level, own_only, addresses_max, prefix_length_min },
-    }),
+  const action = new Action()
+  await call(
+    { method: 'DELETE', path: '/api/v1/grants/{id}', params: { id: grant.id } },
+    { action },
   )
+  announce(action, t('grantRevoked', wordsOf(grant)))
+  await refresh()
 }

@@ -11,12 +11,11 @@ import { differencesOf } from '../history/entry'
 import { blockOfAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree/tree'
 import { useNetworkAround } from '../networks/tree/tree-query'
+import { useUndo } from '../parts/announce'
 import { PREFIX } from '../parts/customValues'
 import { exactTime, formatRelativeTime, type TextKey, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
-import { showError } from '../ui/Notice'
 import { Unbroken } from '../ui/Unbroken'
-import { otherEndOf, undoOf } from './undo'
 import { WhoHadIt } from './WhoHadIt'
 
 const LINES_MAX = 50
@@ -99,6 +98,13 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
   )
 }
 
+/** Where the host went or came from, if the change is half of a move. */
+function otherEndOf({ action, after }: Change): string | undefined {
+  const ip =
+    action === 'ip_released' ? after?.moved_to : action === 'ip_allocated' && after?.moved_from
+  return typeof ip === 'string' ? ip : undefined
+}
+
 /** Links to the other address of a move. */
 function OtherEnd({ change, vrf }: { readonly change: Change; readonly vrf: string }): ReactNode {
   const ip = otherEndOf(change)
@@ -133,15 +139,11 @@ function labelOf(change: Change): TextKey {
 }
 
 function UndoButton({ change }: { readonly change: Change }): ReactNode {
-  const undo = undoOf(change)
-  const isAllowed = useHasPermission(undo?.needs ?? 'read')
+  const undo = useUndo({ revisions: [change.revision], warnings: [] })
+  const isAllowed = useHasPermission('allocate')
   if (!undo || !isAllowed) return null
   return (
-    <button
-      type="button"
-      className="undo"
-      onClick={() => void undo.run().catch(error => showError((error as Error).message))}
-    >
+    <button type="button" className="undo" onClick={() => void undo()}>
       {t('undo')}
     </button>
   )

@@ -6,6 +6,9 @@ import { FormPopover } from '../ui/FormPopover'
 
 type Props = {
   readonly label: string
+  /** Follows the label for screen readers, where each row of a list has such a button. */
+  readonly subject?: string
+  readonly variant?: 'default' | 'subtle'
   readonly question: string
   readonly work: (readField: FieldReader) => Promise<void>
   /** What `work` would send, for its warnings or its refusal. */
@@ -17,7 +20,8 @@ type Props = {
 }
 
 /** A button that says what it would do, and does it only when that is confirmed. */
-export function AskFirst({ label, question, work, preview, children, option }: Props): ReactNode {
+export function AskFirst(props: Props): ReactNode {
+  const { label, subject, variant = 'default', question, work, preview, children, option } = props
   const [isAsking, setAsking] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
   const anchor = useCallback(() => button.current, [])
@@ -28,11 +32,12 @@ export function AskFirst({ label, question, work, preview, children, option }: P
     <>
       <Button
         ref={button}
-        variant="default"
+        variant={variant}
         aria-expanded={isAsking}
         onClick={() => setAsking(true)}
       >
         {label}
+        {subject && <span className="unseen"> {subject}</span>}
       </Button>
       {isAsking && (
         <FormPopover anchor={anchor} label={label} onClose={close}>

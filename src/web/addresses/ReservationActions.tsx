@@ -1,7 +1,9 @@
 // What the panel of a reserved address offers.
+
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { useMayChange } from '../api/rights'
+import { useSession } from '../api/session'
 import type { Api } from '../api/types'
 import { ActionButton } from '../parts/ActionButton'
 import { CustomFields } from '../parts/CustomFields'
@@ -31,7 +33,11 @@ type Props = {
 export function ReservationActions({ networkId, reservation, onEdit }: Props): ReactNode {
   const mayChange = useMayChange(reservation.id)
   const [isAllocating, setAllocating] = useState(false)
+  const username = useSession()?.user?.username
   const { cidr, ip } = reservation
+  // The node gives a cancelled reservation back only to the user who made it.
+  const isReleaseFinal =
+    !reservation.kept && username !== undefined && reservation.reserved_by !== username
   if (!mayChange) return null
   if (isAllocating)
     return (
@@ -64,7 +70,15 @@ export function ReservationActions({ networkId, reservation, onEdit }: Props): R
           </Button>
         </>
       )}
-      {cidr === null && (
+      {cidr === null && isReleaseFinal && (
+        <AskFirst
+          label={t('release')}
+          question={t('askCancelReservation', { addresses: ip, name: reservation.reserved_by })}
+          preview={() => bulkOf(unreserveSteps(networkId, [ip]))}
+          work={() => unreserve(networkId, [ip])}
+        />
+      )}
+      {cidr === null && !isReleaseFinal && (
         <ActionButton
           preview={() => bulkOf(unreserveSteps(networkId, [ip]))}
           work={() => unreserve(networkId, [ip])}

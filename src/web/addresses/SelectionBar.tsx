@@ -16,7 +16,6 @@ import {
   allocateSeveral,
   bulkOf,
   hostnameFor,
-  type Lease,
   releaseSeveral,
   releaseSteps,
   renewSeveral,
@@ -54,7 +53,7 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
   const changeable = useChangeable(occupants.flatMap(idOf))
   const holders = occupants.filter(holder => idOf(holder).some(id => changeable.includes(id)))
   const allocationIds = holders.flatMap(({ record }) => record?.allocation ?? [])
-  const leases = holders.flatMap(leaseOf)
+  const leaseIds = holders.flatMap(leaseIdOf)
   const reservations = holders.flatMap(reservationOf)
   const reservedIps = reservations.map(({ ip }) => ip)
 
@@ -125,11 +124,11 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
           }}
         />
       )}
-      {leases.length > 0 && (
+      {leaseIds.length > 0 && (
         <RenewMenu
-          label={t('renewN', { n: leases.length })}
+          label={t('renewN', { n: leaseIds.length })}
           isPrimary={false}
-          onChoose={hours => renewSeveral(id, leases, hours).then(onDone)}
+          onChoose={hours => renewSeveral(id, leaseIds, hours).then(onDone)}
         />
       )}
       {reservations.length > 0 && (
@@ -167,15 +166,15 @@ function movableIdOf({ record }: Occupant): string[] {
 }
 
 /** Only allocations that expire need renewing, and a DHCP client renews its own. */
-function leaseOf({ record }: Occupant): Lease[] {
+function leaseIdOf({ record }: Occupant): string[] {
   const { allocation: id, ends_at: ends = null } = record ?? {}
-  return id === undefined || ends === null || record?.dhcp ? [] : [{ id, ends }]
+  return id === undefined || ends === null || record?.dhcp ? [] : [id]
 }
 
 /** Only reservations of a single address; reserved ranges are skipped. */
 function reservationOf({ record }: Occupant) {
   if (!record?.reservation || record.end_ip !== null) return []
-  return [{ id: record.reservation, ip: record.ip, expires_at: record.ends_at }]
+  return [{ id: record.reservation, ip: record.ip }]
 }
 
 function freeIn(taken: TakenIndex, { first, last }: Range): bigint[] {

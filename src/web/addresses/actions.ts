@@ -1,16 +1,13 @@
 // Address actions. Each shows a one-line notice with an undo button.
 
+import { Action } from '../api/action'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Request } from '../api/request'
 import type { Allocation, Api } from '../api/types'
-import { type Warning, withdrawWarnings } from '../api/warnings'
-import { withLabelRemovals } from '../networks/labels'
-import { previousValues } from '../parts/customValues'
+import { announce } from '../parts/announce'
 import { copy } from '../ui/copy'
 import { formatRelativeTime, t } from '../ui/i18n'
-import { showNotice } from '../ui/Notice'
-import { hoursUntil } from './durations'
 
 type Target = { readonly network_id: string; readonly ip: string }
 /** Optional fields of a new allocation. */
@@ -38,18 +35,20 @@ export async function refresh(networkId: string): Promise<void> {
 
 /** @throws Refusal if, for example, someone else took the address first */
 export async function allocate(target: Target, fields: AllocationFields): Promise<void> {
-  const allocation = await call({
-    method: 'POST',
-    path: '/api/v1/allocations',
-    body: { ...target, ...fields },
-  })
+  const action = new Action()
+  const allocation = await call(
+    {
+      method: 'POST',
+      path: '/api/v1/allocations',
+      body: { ...target, ...fields },
+    },
+    { action },
+  )
   const isCopied = await copy(allocation.ip)
   const name = fields.holder ?? allocation.hostname ?? ''
   const message = t(name ? 'belongsTo' : 'addressAllocated', { ip: allocation.ip, name })
   const sentences = [message, isCopied && t('copied'), sameMacWarning(allocation)]
-  // A holder may have had the address before, or share it, and an undo would release it.
-  const undo = fields.holder ? undefined : () => undoAllocation(allocation)
-  showNotice(sentences.filter(Boolean).join(' '), undo)
+  announce(action, sentences.filter(Boolean).join(' '))
   await refresh(allocation.network_id)
 }
 
@@ -63,37 +62,22 @@ export async function allocateBoth(
     { allocate: { ...target, ...fields, force } },
     { allocate: { network_id: otherNetworkId, ...fields } },
   ]
-  const answer = await call({ method: 'POST', path: '/api/v1/transactions', body: { steps } })
+  const action = new Action()
+  const answer = await call(
+    { method: 'POST', path: '/api/v1/transactions', body: { steps } },
+    { action },
+  )
   const results = answer.results as readonly [Allocation, Allocation]
   const [{ ip }, { ip: other }] = results
   const isCopied = await copy(`${ip} ${other}`)
   const message = t('bothAllocated', { ip, other })
   const sentences = [message, isCopied && t('copied'), ...results.map(sameMacWarning)]
-  const undo = async (): Promise<void> => {
-    const undoSteps = results.map(({ id }) => ({ release: { id, hold: false } as const }))
-    await applyBulk(target.network_id, undoSteps)
-    await refresh(otherNetworkId)
-  }
-  showNotice(sentences.filter(Boolean).join(' '), fields.holder ? undefined : undo)
+  announce(action, sentences.filter(Boolean).join(' '))
   await Promise.all([target.network_id, otherNetworkId].map(refresh))
 }
 
 const sameMacWarning = ({ duplicate_mac: others }: Pick<Allocation, 'duplicate_mac'>) =>
   others && t('sameMacAs', { addresses: others.join(', ') })
-
-/** Undoes an allocation by releasing it with no hold period. */
-export async function undoAllocation({
-  id,
-  network_id,
-}: Pick<Allocation, 'id' | 'network_id'>): Promise<void> {
-  await call({
-    method: 'POST',
-    path: '/api/v1/allocations/{id}/release',
-    params: { id },
-    body: { hold: false },
-  })
-  await refresh(network_id)
-}
 
 /** Sends the revision, so a click on stale data cannot release someone else's address. @param force says that the device is gone */
 export const releaseOf = (
@@ -107,19 +91,10 @@ export const releaseOf = (
 })
 
 export async function release(allocation: Allocation, force?: true): Promise<void> {
-  await call(releaseOf(allocation, force))
-  const undo = allocation.dhcp ? undefined : () => restore(allocation)
-  showNotice(t('addressReleased', { ip: rangeOf(allocation) }), undo)
+  const action = new Action()
+  await call(releaseOf(allocation, force), { action })
+  announce(action, t('addressReleased', { ip: rangeOf(allocation) }))
   await refresh(allocation.network_id)
-}
-
-/** Restores a released allocation with all its fields. @throws Refusal if the address has been taken since */
-export async function restore({
-  id,
-  network_id,
-}: Pick<Allocation, 'id' | 'network_id'>): Promise<void> {
-  await call({ method: 'POST', path: '/api/v1/allocations/{id}/restore', params: { id }, body: {} })
-  await refresh(network_id)
 }
 
 /** One step of a bulk request. */
@@ -135,8 +110,9 @@ export const bulkOf = (steps: readonly Step[]): Request<'POST', '/api/v1/allocat
 export async function applyBulk(
   networkId: string,
   steps: readonly Step[],
+  action: Action,
 ): Promise<Api.BulkResult> {
-  const result = await call(bulkOf(steps))
+  const result = await call(bulkOf(steps), { action })
   await refresh(networkId)
   return result
 }
@@ -155,83 +131,59 @@ export async function allocateSeveral(
     const hostname = hostnameFor(template, index)
     return { allocate: { network_id: networkId, ip, ...fields, ...(hostname && { hostname }) } }
   })
-  const { allocations } = await applyBulk(networkId, steps)
-  showNotice(t('severalAllocated', { n: allocations.length }), async () => {
-    const undoSteps = allocations.map(({ id }) => ({ release: { id, hold: false } as const }))
-    await applyBulk(networkId, undoSteps)
-  })
+  const action = new Action()
+  const { allocations } = await applyBulk(networkId, steps, action)
+  announce(action, t('severalAllocated', { n: allocations.length }))
 }
 
 export const releaseSteps = (ids: readonly string[]): Step[] => ids.map(id => ({ release: { id } }))
 
 export async function releaseSeveral(networkId: string, ids: readonly string[]): Promise<void> {
-  const { allocations: released } = await applyBulk(networkId, releaseSteps(ids))
-  showNotice(t('severalReleased', { n: released.length }), async () => {
-    await applyBulk(
-      networkId,
-      ids.map(id => ({ restore: { id } })),
-    )
-  })
+  const action = new Action()
+  const { allocations: released } = await applyBulk(networkId, releaseSteps(ids), action)
+  announce(action, t('severalReleased', { n: released.length }))
 }
-
-/** An allocation to renew, with its previous expiry for undo. */
-export type Lease = { readonly id: string; readonly ends: string | null }
 
 /** Renews the leases atomically. @param hours counted from now; null = never expires */
 export async function renewSeveral(
   networkId: string,
-  leases: readonly Lease[],
+  ids: readonly string[],
   hours: number | null,
 ): Promise<void> {
-  const steps = leases.map(({ id }) => ({ renew: { id, ttl_hours: hours } }))
-  const { allocations: renewed, warnings } = await applyBulk(networkId, steps)
+  const steps = ids.map(id => ({ renew: { id, ttl_hours: hours } }))
+  const action = new Action()
+  const { allocations: renewed } = await applyBulk(networkId, steps, action)
   const expiresAt = renewed[0]?.expires_at
   const n = renewed.length
-  showNotice(
+  announce(
+    action,
     expiresAt
       ? t('severalRenewedUntil', { n, when: formatRelativeTime(expiresAt) })
       : t('severalRenewedNoExpiry', { n }),
-    () => undoRenewal(networkId, leases, warnings),
   )
 }
 
 /** @param hours counted from now; null = never expires */
 export async function renew(allocation: Allocation, hours: number | null): Promise<void> {
   const { id, network_id, expires_at: ends } = allocation
-  const { expires_at: expiresAt, warnings } = await call({
-    method: 'POST',
-    path: '/api/v1/allocations/{id}/renew',
-    params: { id },
-    body: { ttl_hours: hours },
-  })
+  const action = new Action()
+  const { expires_at: expiresAt } = await call(
+    {
+      method: 'POST',
+      path: '/api/v1/allocations/{id}/renew',
+      params: { id },
+      body: { ttl_hours: hours },
+    },
+    { action },
+  )
   await refresh(network_id)
   const ip = rangeOf(allocation)
-  const canUndo = ends === null || hoursUntil(ends) > 0
-  showNotice(
+  announce(
+    action,
     expiresAt
       ? t(ends === null ? 'expirySet' : 'renewedUntil', { ip, when: formatRelativeTime(expiresAt) })
       : t('renewedNoExpiry', { ip }),
-    canUndo ? () => undoRenewal(network_id, [{ id, ends }], warnings) : undefined,
   )
-}
-
-/**
- * Restores the previous expiries. The node sees another renewal, so its warning of an earlier expiry is not shown.
- * @param warnings those of the renewal that is undone
- */
-export async function undoRenewal(
-  networkId: string,
-  leases: readonly Lease[],
-  warnings: readonly Warning[] = [],
-): Promise<void> {
-  const steps = leases.map(({ id, ends }) => {
-    const hours = ends === null ? null : hoursUntil(ends)
-    // A lease whose previous expiry has passed in the meantime gets one more hour.
-    return { renew: { id, ttl_hours: hours !== null && hours <= 0 ? 1 : hours } }
-  })
-  const undone = await call({ method: 'POST', path: '/api/v1/allocations/bulk', body: { steps } })
-  withdrawWarnings([...warnings, ...(undone.warnings ?? [])])
-  await refresh(networkId)
 }
 
 type Changes = Api.AllocationPatch | Api.ReservationPatch
@@ -244,25 +196,15 @@ export async function updateDetails(
   force?: true,
 ): Promise<void> {
   const path = 'reserved_by' in row ? '/api/v1/reservations/{id}' : '/api/v1/allocations/{id}'
-  const patch = (body: Changes) => call({ method: 'PATCH', path, params: { id: row.id }, body })
-  const names = Object.keys(changed) as (keyof typeof row)[]
-  const before = {
-    ...Object.fromEntries(names.map(name => [name, row[name] ?? null])),
-    ...(changed.tags && { tags: withLabelRemovals(changed.tags, row.tags ?? []) }),
-    ...(changed.custom_fields && {
-      custom_fields: previousValues(changed.custom_fields, row.custom_fields),
-    }),
-  }
-  const updated = await patch({ ...changed, ...(force && { force }) })
+  const body = { ...changed, ...(force && { force }) }
+  const action = new Action()
+  const updated = await call({ method: 'PATCH', path, params: { id: row.id }, body }, { action })
   const ip = 'reserved_by' in row ? (row.cidr ?? row.ip) : rangeOf(row)
   const sentences = [
     t('addressUpdated', { ip }),
     'duplicate_mac' in updated && sameMacWarning(updated),
   ]
-  showNotice(sentences.filter(Boolean).join(' '), async () => {
-    await patch(before)
-    await refresh(networkId)
-  })
+  announce(action, sentences.filter(Boolean).join(' '))
   await refresh(networkId)
 }
 

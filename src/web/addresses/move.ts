@@ -1,11 +1,11 @@
-// Gives hosts other addresses, and undoes that.
+// Gives hosts other addresses.
+import { Action } from '../api/action'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Request } from '../api/request'
 import type { Allocation } from '../api/types'
-import { type Warning, withdrawWarnings } from '../api/warnings'
+import { announce } from '../parts/announce'
 import { t } from '../ui/i18n'
-import { showNotice } from '../ui/Notice'
 import { navigate } from '../ui/route'
 import { bulkOf } from './actions'
 import { withViewParams } from './useViewParams'
@@ -27,15 +27,11 @@ export const moveOf = (
 
 /** The panel follows the host, there and back. */
 export async function move(old: Allocation, to: Destination): Promise<void> {
-  const moved = await call(moveOf(old, to))
-  // It has that address already, and an undo would take back an earlier change.
-  if (moved.id === old.id) return
+  const action = new Action()
+  const moved = await call(moveOf(old, to), { action })
   await refreshAll()
   follow(old, moved)
-  showNotice(t('addressMoved', { from: old.ip, to: moved.ip }), async () => {
-    await undoRevision(moved.revision, moved.warnings)
-    follow(moved, old)
-  })
+  announce(action, t('addressMoved', { from: old.ip, to: moved.ip }), () => follow(moved, old))
 }
 
 export type Move<Host = Pick<Allocation, 'id'>> = readonly [Host, Destination]
@@ -46,25 +42,19 @@ export const movesOf = (moves: readonly Move[]): Request<'POST', '/api/v1/alloca
 /** Both addresses of a host, in one revision. The panel follows the first. */
 export async function moveBoth(moves: readonly [Move<Allocation>, Move]): Promise<void> {
   const [[old]] = moves
-  const { allocations, warnings } = await call(movesOf(moves))
+  const action = new Action()
+  const { allocations } = await call(movesOf(moves), { action })
   const [moved, otherMoved] = allocations as readonly [Allocation, Allocation]
   await refreshAll()
   follow(old, moved)
-  showNotice(t('bothMoved', { ip: moved.ip, other: otherMoved.ip }), async () => {
-    // The other one takes the next free address, so it has certainly changed.
-    await undoRevision(otherMoved.revision, warnings)
-    follow(moved, old)
-  })
+  announce(action, t('bothMoved', { ip: moved.ip, other: otherMoved.ip }), () => follow(moved, old))
 }
 
 /** All or none. */
 export async function moveSeveral(moves: readonly Move[]): Promise<void> {
-  const { allocations, warnings } = await call(movesOf(moves))
-  const [first] = allocations
-  showNotice(
-    t('severalMoved', { n: moves.length }),
-    first && (() => undoRevision(first.revision, warnings)),
-  )
+  const action = new Action()
+  await call(movesOf(moves), { action })
+  announce(action, t('severalMoved', { n: moves.length }))
   await refreshAll()
 }
 
@@ -76,16 +66,6 @@ export const undoOfRevision = (
   params: { revision },
   body: {},
 })
-
-/** @param warnings those of the change, which no longer hold */
-export async function undoRevision(
-  revision: number,
-  warnings: readonly Warning[] = [],
-): Promise<void> {
-  await call(undoOfRevision(revision))
-  withdrawWarnings(warnings)
-  await refreshAll()
-}
 
 export async function refreshAll(): Promise<void> {
   for (const key of ['networks', 'history', 'ending'])

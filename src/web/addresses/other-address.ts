@@ -1,11 +1,12 @@
 // The address of the other family that belongs to the same host, and what is done to both at once.
+import { Action } from '../api/action'
 import { call } from '../api/call'
 import type { Allocation, Api } from '../api/types'
+import { announce } from '../parts/announce'
 import { liveQueryKey, useData } from '../parts/useData'
 import { t } from '../ui/i18n'
-import { showNotice } from '../ui/Notice'
 import { bulkOf, type Step } from './actions'
-import { refreshAll, undoRevision } from './move'
+import { refreshAll } from './move'
 
 /** undefined if there is none, or while it is loading. */
 export function useOtherAddress(id: string): Allocation | undefined {
@@ -34,11 +35,8 @@ async function applyToBoth(
   steps: readonly Step[],
   notice: 'bothReleased' | 'bothUpdated',
 ): Promise<void> {
-  const { allocations, warnings } = await call(bulkOf(steps))
-  // If nothing has changed, this is an earlier revision, whose undo would take back something else.
-  const revision = Math.max(...allocations.map(row => row.revision))
-  const isUndoable = both.every(row => row.revision < revision) && !both.some(({ dhcp }) => dhcp)
-  const text = t(notice, { ip: both[0].ip, other: both[1].ip })
-  showNotice(text, isUndoable ? () => undoRevision(revision, warnings) : undefined)
+  const action = new Action()
+  await call(bulkOf(steps), { action })
+  announce(action, t(notice, { ip: both[0].ip, other: both[1].ip }))
   await refreshAll()
 }

@@ -1,8 +1,10 @@
 // Actions on reservations, which keep addresses from being allocated to others. Each shows a notice with undo.
 
+import { Action } from '../api/action'
 import { call } from '../api/call'
 import type { Request } from '../api/request'
 import type { Api } from '../api/types'
+import { announce } from '../parts/announce'
 import { formatRelativeTime, t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
 import { type AllocationFields, applyBulk, refresh, type Step } from './actions'
@@ -13,26 +15,21 @@ export async function reserve(
   networkId: string,
   reservations: readonly NewReservation[],
 ): Promise<void> {
-  await applyBulk(
-    networkId,
-    reservations.map(reservation => ({ reserve: { network_id: networkId, ...reservation } })),
-  )
+  const steps = reservations.map(reservation => ({
+    reserve: { network_id: networkId, ...reservation },
+  }))
+  const action = new Action()
+  await applyBulk(networkId, steps, action)
   const ips = reservations.map(({ ip }) => ip)
   const message = ips.length === 1 ? t('addressReserved', { ip: ips.join() }) : ''
-  showNotice(message || t('severalReserved', { n: ips.length }), async () => {
-    await applyBulk(networkId, unreserveSteps(networkId, ips))
-  })
+  announce(action, message || t('severalReserved', { n: ips.length }))
 }
 
 export async function unreserve(networkId: string, ips: readonly string[]): Promise<void> {
-  const { reservations = [] } = await applyBulk(networkId, unreserveSteps(networkId, ips))
+  const action = new Action()
+  await applyBulk(networkId, unreserveSteps(networkId, ips), action)
   const message = ips.length === 1 ? t('addressReleased', { ip: ips.join() }) : ''
-  showNotice(message || t('severalReleased', { n: ips.length }), async () => {
-    await applyBulk(
-      networkId,
-      reservations.map(ended => reserveAgainStep(networkId, ended)),
-    )
-  })
+  announce(action, message || t('severalReleased', { n: ips.length }))
 }
 
 export const cancellationOf = (id: string): Request<'DELETE', '/api/v1/reservations/{id}'> => ({
@@ -61,44 +58,29 @@ export async function allocateReserved(
   // Why it was kept says nothing about the host.
   const text = description ?? (reservation.kept ? null : reason)
   const allocate = { network_id: networkId, ip, description: text, ...fields }
-  const { allocations } = await applyBulk(networkId, [{ allocate }])
-  showNotice(t('addressAllocated', { ip }), async () => {
-    const releases = allocations.map(({ id }) => ({ release: { id, hold: false } as const }))
-    await applyBulk(networkId, [...releases, reserveAgainStep(networkId, reservation)])
-  })
+  const action = new Action()
+  await applyBulk(networkId, [{ allocate }], action)
+  announce(action, t('addressAllocated', { ip }))
 }
-
-type Expiring = Pick<Api.Reservation, 'id' | 'ip' | 'expires_at'>
 
 /** Changes their expiry atomically. @param until null = never expires */
 export async function renewReservations(
   networkId: string,
-  reservations: readonly Expiring[],
+  reservations: readonly Pick<Api.Reservation, 'id' | 'ip'>[],
   until: string | null,
 ): Promise<void> {
-  const setExpiry = async (untilOf: (reservation: Expiring) => string | null): Promise<void> => {
-    const steps = reservations.map(row => ({
-      update_reservation: { id: row.id, until: untilOf(row) },
-    }))
-    await call({ method: 'POST', path: '/api/v1/transactions', body: { steps } })
-    await refresh(networkId)
-  }
-  await setExpiry(() => until)
+  const steps = reservations.map(({ id }) => ({ update_reservation: { id, until } }))
+  const action = new Action()
+  await call({ method: 'POST', path: '/api/v1/transactions', body: { steps } }, { action })
+  await refresh(networkId)
   const ip = reservations.map(reservation => reservation.ip).join(', ')
-  showNotice(
+  announce(
+    action,
     until
       ? t('renewedUntil', { ip, when: formatRelativeTime(until) })
       : t('renewedNoExpiry', { ip }),
-    () => setExpiry(({ expires_at: before }) => before),
   )
 }
 
 export const unreserveSteps = (network_id: string, ips: readonly string[]): Step[] =>
   ips.map(ip => ({ unreserve: { network_id, ip } }))
-
-function reserveAgainStep(network_id: string, reservation: Api.Reservation): Step {
-  const { ip, reason, expires_at: until, hostname, mac_address, assigned_to } = reservation
-  const { description, tags, custom_fields } = reservation
-  const details = { hostname, mac_address, assigned_to, description, tags, custom_fields }
-  return { reserve: { network_id, ip, reason, until, ...details } }
-}

@@ -1,8 +1,10 @@
 // The HTTP client. It retries while the node is unavailable and prompts for sign-in when the session has expired.
 
+import type { Action } from './action'
 import { queryClient } from './client'
 import { syncClock } from './clock'
 import { recordFirstRevision } from './first-revision'
+import { randomId } from './random-id'
 import { Refusal, refusalOf } from './refusal'
 import {
   apiBase,
@@ -50,8 +52,10 @@ export function askForSignIn(): Promise<boolean> {
   return signInResult
 }
 
-type Options = {
+export type CallOptions = {
   readonly signal?: AbortSignal
+  /** The action that this write is a part of. */
+  readonly action?: Action | undefined
   /** For requests that manage the session itself: a 401 goes to the caller instead of prompting for sign-in. */
   readonly isSessionRequest?: boolean
   /** Apply only if the resource is still at this revision. */
@@ -78,12 +82,13 @@ export async function call<
   InQuery extends string = never,
 >(
   request: Request<M, P> & OnlyKnown<M, P, InBody, InQuery>,
-  options: Options = {},
+  options: CallOptions = {},
 ): Promise<Answer<M, P>> {
   const response = await fetchWithRetry(request as Checked, options)
   const answer = await readBody<Answer<M, P>>(response)
   if (!isChange(request as Checked)) return answer
   collectWarnings(response, answer)
+  options.action?.noteResponse(response, warningsOf(response, answer))
   return withWarningsOf(response, answer)
 }
 
@@ -102,20 +107,11 @@ export async function callDryRun<
   InQuery extends string = never,
 >(
   request: Request<M, P> & OnlyKnown<M, P, InBody, InQuery>,
-  options: Options = {},
+  options: CallOptions = {},
 ): Promise<Api.DryRun> {
   const { query, ...rest } = request as Checked
   const response = await fetchWithRetry({ ...rest, query: { ...query, dry_run: true } }, options)
   return withWarningsOf(response, await readBody<Api.DryRun>(response))
-}
-
-/** Sends a write whose answer has no body. @returns its revision, by which it can be undone */
-export async function callForRevision<M extends Method, P extends Path<M>>(
-  request: Request<M, P>,
-): Promise<number> {
-  const response = await fetchWithRetry(request as Checked, {})
-  collectWarnings(response, await readBody(response))
-  return Number(response.headers.get('IPAM-Revision'))
 }
 
 export type PageOf<P extends Path<'GET'>> = Total & {
@@ -130,7 +126,7 @@ export type Total = { readonly total: number; readonly isTotalMinimum: boolean }
 /** GETs an answer, with what the headers of an /api/v1 list say about its other pages. */
 export async function callPage<P extends Path<'GET'>>(
   read: Read<P>,
-  options: Options = {},
+  options: CallOptions = {},
 ): Promise<PageOf<P>> {
   const response = await fetchWithRetry({ ...(read as Target), method: 'GET' }, options)
   const [, link] = /<([^>]+)>; *rel="?next/.exec(response.headers.get('Link') ?? '') ?? []
@@ -142,7 +138,7 @@ export async function callPage<P extends Path<'GET'>>(
   }
 }
 
-function fetchWithRetry(request: Checked, options: Options): Promise<Response> {
+function fetchWithRetry(request: Checked, options: CallOptions): Promise<Response> {
   return keepingSubmission(() => sendUntilAnswered(request, options))
 }
 
@@ -166,12 +162,20 @@ export function requestInitOf(
 
 async function sendUntilAnswered(
   target: Checked,
-  { signal, isSessionRequest = false, ifMatch, skipsRetry = false, withoutMajority }: Options,
+  {
+    signal,
+    action,
+    isSessionRequest = false,
+    ifMatch,
+    skipsRetry = false,
+    withoutMajority,
+  }: CallOptions,
 ): Promise<Response> {
   const { method } = target
   const request = requestInitOf(target, ifMatch)
   const { headers } = request
-  if (method !== 'GET' && !isSessionRequest) headers['Idempotency-Key'] = newIdempotencyKey()
+  if (method !== 'GET' && !isSessionRequest) headers['Idempotency-Key'] = randomId()
+  if (action) headers['IPAM-Action-Id'] = action.id
   // A request with a signal of its own is a query's, which a form has only caused to be read again.
   const current = currentSubmission()
   const submission = !signal || signal === current?.signal ? current : undefined
@@ -252,10 +256,4 @@ function parse(text: string): unknown {
   } catch {
     return undefined // such as a proxy's error page
   }
-}
-
-/** Avoids randomUUID, which browsers provide only in secure contexts (HTTPS). */
-function newIdempotencyKey(): string {
-  const bytes = crypto.getRandomValues(new Uint8Array(16))
-  return Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('')
 }

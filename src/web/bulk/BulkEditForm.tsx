@@ -73,7 +73,7 @@ export function BulkEditForm({ selection, onClose }: Props): ReactNode {
     }
   }
   const confirm = ({ changes, warnings }: Plan): void => {
-    void runJob({ kind, isUndo: false, changes, warnings })
+    void runJob({ kind, changes, warnings })
     onClose()
   }
   return (

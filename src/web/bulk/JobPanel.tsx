@@ -1,10 +1,13 @@
 // The progress of a bulk edit, and afterwards what became of each row.
+
 import { Button } from '@mantine/core'
 import { type ReactNode, useEffect, useRef } from 'react'
+import { ActionButton } from '../parts/ActionButton'
+import { useUndo } from '../parts/announce'
 import { t } from '../ui/i18n'
 import { Unbroken } from '../ui/Unbroken'
 import { currentJob } from './current-job'
-import { groupsOf, headlineOf, type Job, undoOf, watchJob } from './job'
+import { groupsOf, headlineOf, type Job, watchJob } from './job'
 import { Progress } from './Progress'
 
 export function JobPanel({ job }: { readonly job: Job }): ReactNode {
@@ -14,7 +17,6 @@ export function JobPanel({ job }: { readonly job: Job }): ReactNode {
   useEffect(watchJob, [])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the button that had the focus is gone when this changes
   useEffect(() => panel.current?.focus(), [isRunning])
-  const undo = undoOf(job)
   return (
     <div className="many-step" ref={panel} tabIndex={-1}>
       {isRunning ? (
@@ -39,12 +41,13 @@ export function JobPanel({ job }: { readonly job: Job }): ReactNode {
           </Button>
         )}
         {!isRunning && <Button onClick={() => currentJob.set(null)}>{t('close')}</Button>}
-        {!isRunning && undo && (
-          <Button variant="default" onClick={() => void undo()}>
-            {t('undo')}
-          </Button>
-        )}
+        {!isRunning && <UndoButton job={job} />}
       </div>
     </div>
   )
+}
+
+function UndoButton({ job }: { readonly job: Job }): ReactNode {
+  const undo = useUndo(job.action, () => currentJob.set(null))
+  return undo && <ActionButton work={undo}>{t('undo')}</ActionButton>
 }

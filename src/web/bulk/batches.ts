@@ -19,7 +19,6 @@ export type RowChange = {
 
 /** Every row is in exactly one of the four lists. */
 export type Tally = {
-  /** With their new revisions. */
   readonly changed: readonly RowChange[]
   /** Edited or removed since they were read. */
   readonly skipped: readonly RowChange[]
@@ -29,8 +28,7 @@ export type Tally = {
   readonly refusal?: Refusal
 }
 
-/** The new revision of each row, or why there is none. */
-export type BatchOutcome = readonly number[] | Refusal | 'unknown' | 'stopped'
+export type BatchOutcome = 'applied' | Refusal | 'unknown' | 'stopped'
 
 /** The most steps that the node accepts in one transaction. */
 export const STEPS_MAX = 400
@@ -72,8 +70,7 @@ export async function sendInBatches(
         tally = { ...tally, skipped: [...tally.skipped, row], untouched }
       } else return { ...tally, refusal: reworded(outcome, row) }
     } else {
-      const changed = batch.map((row, index) => ({ ...row, revision: outcome[index] ?? 0 }))
-      tally = { ...tally, changed: [...tally.changed, ...changed], untouched: rest }
+      tally = { ...tally, changed: [...tally.changed, ...batch], untouched: rest }
     }
     onProgress?.(tally)
   }

@@ -1,11 +1,12 @@
 // Reads many rows, and releases many addresses, atomically for up to STEPS_MAX rows.
 
 import { releaseSteps } from '../addresses/actions'
+import { Action } from '../api/action'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Api } from '../api/types'
+import { announce } from '../parts/announce'
 import { t } from '../ui/i18n'
-import { showNotice } from '../ui/Notice'
 import { STEPS_MAX, type Transaction, transactionOf } from './batches'
 import { clearSelection } from './selection'
 
@@ -29,11 +30,16 @@ export const releasesOf = (ids: readonly string[]): Transaction[] =>
   transactionsOf(releaseSteps(ids))
 
 export async function releaseMany(ids: readonly string[]): Promise<void> {
-  await runInTransactions(releaseSteps(ids), n =>
-    showNotice(t('severalReleased', { n }), () =>
-      runInTransactions(ids.slice(0, n).map(id => ({ restore: { id } }))),
-    ),
-  )
+  const action = new Action()
+  let n = 0
+  try {
+    for (const transaction of releasesOf(ids))
+      n += (await call(transaction, { action })).results.length
+  } finally {
+    await refreshLists()
+    // If a later transaction has failed, the earlier ones can still be undone.
+    if (n > 0) announce(action, t('severalReleased', { n }))
+  }
   clearSelection()
 }
 
@@ -41,21 +47,6 @@ function transactionsOf(steps: readonly Step[]): Transaction[] {
   return Array.from({ length: Math.ceil(steps.length / STEPS_MAX) }, (_, index) =>
     transactionOf(steps.slice(index * STEPS_MAX, (index + 1) * STEPS_MAX)),
   )
-}
-
-/** @param onDone receives the number of applied steps, even if a later transaction fails, so that they can be undone */
-async function runInTransactions(
-  steps: readonly Step[],
-  onDone?: (count: number) => void,
-): Promise<void> {
-  let count = 0
-  try {
-    for (const transaction of transactionsOf(steps))
-      count += (await call(transaction)).results.length
-  } finally {
-    await refreshLists()
-    if (count > 0 || steps.length === 0) onDone?.(count)
-  }
 }
 
 export async function refreshLists(): Promise<void> {

@@ -1,9 +1,11 @@
-// Runs a confirmed bulk edit, or its undo. The state is kept outside React, so that leaving the page loses no outcome.
+// Runs a confirmed bulk edit. The state is kept outside React, so that leaving the page loses no outcome.
+import { Action } from '../api/action'
 import { call, Refusal } from '../api/call'
 import { Submission } from '../api/submission'
 import type { Warning } from '../api/warnings'
+import { announce } from '../parts/announce'
 import { type TextKey, t } from '../ui/i18n'
-import { showError, showNotice } from '../ui/Notice'
+import { showError } from '../ui/Notice'
 import {
   type BatchOutcome,
   type RowChange,
@@ -19,14 +21,14 @@ import { clearSelection, type Kind } from './selection'
 
 export type Job = {
   readonly kind: Kind
-  readonly isUndo: boolean
+  readonly action: Action
   readonly total: number
   readonly tally: Tally
   /** undefined once the job has ended. */
   readonly stop: (() => void) | undefined
 }
 
-type Order = Pick<Job, 'kind' | 'isUndo'> & {
+type Order = Pick<Job, 'kind'> & {
   readonly changes: readonly RowChange[]
   /** Those that the preview has shown, which are not repeated. */
   readonly warnings: readonly Warning[]
@@ -46,16 +48,21 @@ export function watchJob(): () => void {
   }
 }
 
-export async function runJob({ kind, isUndo, changes, warnings }: Order): Promise<void> {
+export async function runJob({ kind, changes, warnings }: Order): Promise<void> {
   if (currentJob.get()?.stop) return showError(t('bulkUntouched', { n: changes.length }))
   const stopping = new AbortController()
-  const base = { kind, isUndo, total: changes.length }
+  const action = new Action()
+  const base = { kind, action, total: changes.length }
   const show = (tally: Tally): void =>
     currentJob.set({ ...base, tally, stop: () => stopping.abort() })
   const askBeforeLeaving = (event: Event): void => event.preventDefault()
   show(untouchedTally(changes))
   addEventListener('beforeunload', askBeforeLeaving)
-  const tally = await sendInBatches(changes, batch => write(batch, warnings, stopping.signal), show)
+  const tally = await sendInBatches(
+    changes,
+    batch => write(batch, action, warnings, stopping.signal),
+    show,
+  )
   removeEventListener('beforeunload', askBeforeLeaving)
   // This is not awaited, because the outcome must also be shown while the node is unreachable.
   void refreshLists()
@@ -68,14 +75,11 @@ function report(job: Job): void {
   const isRoutine = isComplete && n <= STEPS_MAX
   currentJob.set(panelCount > 0 && !isRoutine ? job : null)
   // An incomplete edit keeps its selection, so that it can be repeated for the remaining rows.
-  if (isComplete && !job.isUndo && panelCount > 0) clearSelection()
+  if (isComplete && panelCount > 0) clearSelection()
   if (currentJob.get()) return
   const counts = groupsOf(job).map(({ text }) => text)
-  const text = isComplete
-    ? t(job.isUndo ? 'bulkUndone' : 'nUpdated', { n })
-    : `${headlineOf(job)} ${counts.join(' · ')}`
-  const undo = undoOf(job)
-  if (undo || isComplete) showNotice(text, undo)
+  const text = isComplete ? t('nUpdated', { n }) : `${headlineOf(job)} ${counts.join(' · ')}`
+  if (job.action.revisions.length > 0 || isComplete) announce(job.action, text)
   else showError(text)
 }
 
@@ -85,9 +89,9 @@ export function headlineOf({ tally: { untouched, unknown, refusal } }: Job): str
 }
 
 /** The rows by outcome. The number of changed rows is stated even if it is 0. */
-export function groupsOf({ tally, isUndo }: Job) {
+export function groupsOf({ tally }: Job) {
   const groups: [TextKey, readonly RowChange[]][] = [
-    [isUndo ? 'bulkUndone' : 'bulkChanged', tally.changed],
+    ['bulkChanged', tally.changed],
     ['bulkUnknown', tally.unknown],
     ['bulkSkipped', tally.skipped],
     ['bulkUntouched', tally.untouched],
@@ -97,22 +101,16 @@ export function groupsOf({ tally, isUndo }: Job) {
     .map(([key, rows]) => ({ text: t(key, { n: rows.length }), rows }))
 }
 
-/** Undoes the changes that the node has confirmed. */
-export function undoOf({ kind, isUndo, tally }: Job): (() => Promise<void>) | undefined {
-  if (isUndo || tally.changed.length === 0) return undefined
-  const changes = tally.changed.map(row => ({ ...row, before: row.after, after: row.before }))
-  return () => runJob({ kind, isUndo: true, changes, warnings: [] })
-}
-
 /** While the node is unreachable, `call` retries with one idempotency key until it is answered or stopped. */
 async function write(
   transaction: Transaction,
+  action: Action,
   warnings: readonly Warning[],
   stopped: AbortSignal,
 ): Promise<BatchOutcome> {
   if (stopped.aborted) return 'stopped'
   let isInDoubt = false
-  let revisions: number[] | undefined
+  let isApplied = false
   const submission = new Submission(() => (isInDoubt = true))
   for (const { message } of warnings) submission.shownWarnings.add(message)
   const stop = (): void => {
@@ -123,10 +121,11 @@ async function write(
   try {
     await submission.run(async () => {
       // Only a closed submission reports that one of its attempts was left unanswered.
-      const { results } = await call(transaction).finally(() => submission.close())
-      revisions = (results as readonly { revision: number }[]).map(({ revision }) => revision)
+      await call(transaction, { action }).finally(() => submission.close())
+      isApplied = true
     })
-    return revisions ?? (isInDoubt ? 'unknown' : 'stopped')
+    if (isApplied) return 'applied'
+    return isInDoubt ? 'unknown' : 'stopped'
   } catch (error) {
     return error instanceof Refusal && !isInDoubt && isDefinite(error) ? error : 'unknown'
   } finally {

@@ -3,7 +3,7 @@
 import { call, Refusal } from '../api/call'
 import { previewOf, withinPatience } from '../api/preview'
 import { distinct, type Warning } from '../api/warnings'
-import { labelKeys, withLabelRemovals } from '../networks/labels'
+import { withLabelRemovals } from '../networks/labels'
 import { type RowChange, sendInBatches, type Values } from './batches'
 import { readAll } from './change'
 import { isReservation, type Kind } from './selection'
@@ -58,7 +58,7 @@ export async function planEdit(
     const preview = await withinPatience(previewOf([transaction], signal))
     signal.throwIfAborted()
     warnings.push(...preview.warnings)
-    return preview.refusal ?? []
+    return preview.refusal ?? 'applied'
   })
   if (refusal) throw refusal
   return {
@@ -93,8 +93,6 @@ function changeOf(kind: Kind, row: Row, edit: BulkEdit): RowChange | undefined {
   )
   const haveTagsChanged = tags.join() !== oldTags.join()
   if (differing.length === 0 && !haveTagsChanged) return undefined
-  // Labels are stored as tags. Undo restores those, because a slug alone may not bring back the label's name.
-  const touchesTags = haveTagsChanged || differing.some(([name]) => isLabel(name))
   const oldValues = differing.map(([name]) => [name, row[name] ?? null])
   return {
     step: endpointOf(kind, id).step,
@@ -103,7 +101,7 @@ function changeOf(kind: Kind, row: Row, edit: BulkEdit): RowChange | undefined {
     revision,
     before: {
       ...Object.fromEntries(oldValues),
-      ...(touchesTags && { tags: withLabelRemovals(tags, oldTags) }),
+      ...(haveTagsChanged && { tags: oldTags }),
     },
     after: {
       ...Object.fromEntries(differing),
@@ -111,5 +109,3 @@ function changeOf(kind: Kind, row: Row, edit: BulkEdit): RowChange | undefined {
     },
   }
 }
-
-const isLabel = (name: string): boolean => labelKeys.some(key => key === name)

@@ -30,7 +30,7 @@ export function BackupDays(): ReactNode {
       onCancel={() => setEditing(false)}
       send={async readField => {
         const newDays = numberOrText(readField('backup_retention_days'))
-        if (newDays !== days) await changeSettings(settings, { backup_retention_days: newDays })
+        if (newDays !== days) await changeSettings({ backup_retention_days: newDays })
         setEditing(false)
       }}
     >

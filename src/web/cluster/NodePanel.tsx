@@ -13,7 +13,6 @@ import { AddNode } from './AddNode'
 import { removeMember, transferLeader } from './membership'
 import {
   canBecomeLeader,
-  canStore,
   describeVotersWithout,
   isNonVoter,
   type Member,
@@ -32,17 +31,8 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
   if (isReplacing)
     return <AddNode status={status} replaces={member} onClose={() => setReplacing(false)} />
   const transferLeadership = async (to: number): Promise<void> => {
-    const previousLeader = status.members.find(({ node_id }) => node_id === status.leader_id)
     await transferLeader(to)
-    showNotice(
-      t('nodeIsLeader', { node: to }),
-      // The notice's Undo action.
-      previousLeader === undefined || !canStore(previousLeader)
-        ? undefined
-        : async () => {
-            await transferLeader(previousLeader.node_id)
-          },
-    )
+    showNotice(t('nodeIsLeader', { node: to }))
   }
   return (
     <Panel title={t('nodeN', { node: id })} onClose={onClose}>

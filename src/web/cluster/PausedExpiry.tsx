@@ -2,6 +2,7 @@
 // ran out while the cluster was down. Automatic allocation also waits for an admin after a restore or a recovery.
 
 import type { ReactNode } from 'react'
+import { AskFirst } from '../addresses/AskFirst'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { useHasPermission } from '../api/session'
@@ -19,13 +20,10 @@ export function PausedExpiry(): ReactNode {
   const effects = useData(effectsKey, { path: '/api/v1/effects' }, isAdmin)
   const clock = useData(clockKey, { path: '/api/v1/cluster/clock' }, isAdmin)
   const overdueCount = clock?.waiting ?? 0
-  const setEffectsEnabled = async (enabled: boolean): Promise<void> => {
-    await call({ method: 'POST', path: '/api/v1/effects', body: { enabled } })
-    await queryClient.invalidateQueries({ queryKey: effectsKey })
-  }
   const resumeExpiry = async (): Promise<void> => {
-    await setEffectsEnabled(true)
-    showNotice(t('expiryResumed'), () => setEffectsEnabled(false))
+    await call({ method: 'POST', path: '/api/v1/effects', body: { enabled: true } })
+    await queryClient.invalidateQueries({ queryKey: effectsKey })
+    showNotice(t('expiryResumed'))
   }
   const confirmData = async (): Promise<void> => {
     await call({ method: 'POST', path: '/api/v1/cluster/confirm-data' })
@@ -49,7 +47,11 @@ export function PausedExpiry(): ReactNode {
       {effects?.enabled === false && (
         <section className="waits">
           <p>{t('restoredExpiryPaused')}</p>
-          <ActionButton work={resumeExpiry}>{t('resumeLeaseExpiry')}</ActionButton>
+          <AskFirst
+            label={t('resumeLeaseExpiry')}
+            question={t('askResumeExpiry')}
+            work={resumeExpiry}
+          />
         </section>
       )}
       {isAdmin && overdueCount > 0 && (

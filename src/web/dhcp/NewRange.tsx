@@ -1,7 +1,9 @@
 // The range that the form of a scope or a rule makes on the way.
+
 import type { ReactNode } from 'react'
 import { refresh } from '../addresses/actions'
 import { type NamedRange, spanOf } from '../addresses/ranges/ranges'
+import { Action } from '../api/action'
 import { call, Refusal } from '../api/call'
 import type { Network } from '../networks/tree/tree'
 import { Field, type FieldReader } from '../parts/Form'
@@ -38,17 +40,18 @@ export function typedRange(read: FieldReader, ranges: readonly NamedRange[]): Ty
 export async function withNewRange(
   network: Network,
   ends: Ends | null,
-  use: (added: readonly string[]) => Promise<void>,
+  use: (added: readonly string[], action: Action) => Promise<void>,
 ): Promise<void> {
-  if (ends === null) return use([])
+  const action = new Action()
+  if (ends === null) return use([], action)
   const body = { network_id: network.id, ...ends }
-  const { id } = await call({ method: 'POST', path: '/api/v1/ranges', body })
+  const { id } = await call({ method: 'POST', path: '/api/v1/ranges', body }, { action })
   try {
-    await use([id])
+    await use([id], action)
   } catch (error) {
     // After a failure of the node, the scope may serve the range.
     if (error instanceof Refusal && error.status < 500)
-      await call({ method: 'DELETE', path: '/api/v1/ranges/{id}', params: { id } })
+      await call({ method: 'DELETE', path: '/api/v1/ranges/{id}', params: { id } }, { action })
     throw error
   }
   await refresh(network.id)

@@ -41,7 +41,9 @@ export function RuleForm({ network, ranges, scope, at, onClose }: Props): ReactN
     // A new range has no id yet, and any name will do for the question.
     if (!question.confirms(changesWith(ends ? ['new'] : []))) return
     try {
-      await withNewRange(network, ends, added => saveRules(scope, changesWith(added), signal))
+      await withNewRange(network, ends, (added, action) =>
+        saveRules(scope, changesWith(added), { signal, action }),
+      )
     } catch (error) {
       throw atOwnField(error, at)
     }

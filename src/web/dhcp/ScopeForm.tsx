@@ -57,13 +57,13 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
     const chosen = [...new Set([...ticked, ...existing, ...ruled])]
     // A new range is open to everybody.
     if (!ends && !question.confirms({ ...scope, ranges: chosen })) return
-    await withNewRange(network, ends, added => {
+    await withNewRange(network, ends, (added, action) => {
       const body = bodyOf(read, [...chosen, ...added])
       return saveScope(
         network,
         { ...(scope ? body : withoutEmpty(body)), ping_check: read('ping_check') !== '' },
         scope,
-        signal,
+        { signal, action },
       )
     })
     onDone()

@@ -1,6 +1,8 @@
 // Takes over every network that an import has prepared, after showing what is not carried over.
+
 import { Button } from '@mantine/core'
 import { type ReactNode, useCallback, useState } from 'react'
+import { Action } from '../api/action'
 import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Api } from '../api/types'
@@ -58,6 +60,7 @@ async function takeOverEach(
   { networks, shared_wires: wires }: Api.DhcpTakeOver,
   signal: AbortSignal,
 ): Promise<string[]> {
+  const action = new Action()
   const refusals: string[] = []
   for (const { id, cidr } of networks)
     try {
@@ -72,7 +75,7 @@ async function takeOverEach(
           query: { listed: true },
           body,
         },
-        { signal },
+        { signal, action },
       )
     } catch (error) {
       // After Cancel, the user may start the old server again.

@@ -1,5 +1,5 @@
 // The rules of a DHCP scope: their words, and saving them.
-import { call } from '../api/call'
+import { type CallOptions, call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Body, Request } from '../api/request'
 import { type TextKey, t } from '../ui/i18n'
@@ -82,10 +82,9 @@ export const rulesChangeOf = (
 export async function saveRules(
   { network_id: id, revision }: Scope,
   changes: RuleChanges,
-  signal?: AbortSignal,
+  options: CallOptions = {},
 ): Promise<void> {
-  const options = { ifMatch: revision, ...(signal && { signal }) }
-  const saved = await call(rulesChangeOf(id, changes), options)
+  const saved = await call(rulesChangeOf(id, changes), { ...options, ifMatch: revision })
   // The next click needs the new revision, before the change feed brings it.
   queryClient.setQueriesData({ queryKey: ['addresses', id, 'dhcp'] }, saved)
 }

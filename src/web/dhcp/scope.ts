@@ -2,7 +2,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import { refresh } from '../addresses/actions'
-import { call, hasNoMajority } from '../api/call'
+import { type CallOptions, call, hasNoMajority } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Body, Request } from '../api/request'
 import type { Allocation, Api } from '../api/types'
@@ -89,13 +89,12 @@ export async function saveScope(
   network: Network,
   body: ScopeBody,
   before: Scope | null,
-  signal: AbortSignal,
+  options: CallOptions,
 ): Promise<void> {
-  const options = before ? { signal, ifMatch: before.revision } : { signal }
   const query = body.take_over ? { listed: true } : {}
   const { enabled, served } = await call(
     { method: 'PUT', path: '/api/v1/networks/{id}/dhcp', params: { id: network.id }, query, body },
-    options,
+    before ? { ...options, ifMatch: before.revision } : options,
   )
   await announce(
     network,

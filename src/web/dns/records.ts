@@ -1,5 +1,6 @@
 // A zone's records, and the calls that change them, with undo.
-import { call, callForRevision } from '../api/call'
+import { Action } from '../api/action'
+import { call } from '../api/call'
 import type { Entered, Request } from '../api/request'
 import type { Api } from '../api/types'
 import { t } from '../ui/i18n'
@@ -41,24 +42,24 @@ export const dataToType = ({ type, data }: DnsRecord): string =>
 export const titleOf = ({ name, type }: DnsRecord): string => `${name} ${type}`
 const paramsOf = ({ zone, id }: DnsRecord) => ({ name: zone, id })
 
-/** The node's undo also gives the other records of the name and type their TTL back. */
-const undoOf = (revision: number) => (): Promise<unknown> =>
-  call({ method: 'POST', path: '/api/v1/changes/{revision}/undo', params: { revision }, body: {} })
-
 export async function createRecord(zone: string, fields: RecordFields): Promise<void> {
-  const record = await call({
-    method: 'POST',
-    path: '/api/v1/zones/{name}/records',
-    params: { name: zone },
-    body: fields as Api.NewDnsRecord,
-  })
-  await report(t('itemCreated', { name: titleOf(record) }), undoOf(record.revision))
+  const action = new Action()
+  const record = await call(
+    {
+      method: 'POST',
+      path: '/api/v1/zones/{name}/records',
+      params: { name: zone },
+      body: fields as Api.NewDnsRecord,
+    },
+    { action },
+  )
+  await report(action, t('itemCreated', { name: titleOf(record) }))
 }
 
 /** @throws Refusal if somebody has changed the record since `before` */
 export async function changeRecord(before: DnsRecord, changes: RecordFields): Promise<void> {
   if (Object.keys(changes).length === 0) return
-  const ifMatch = before.revision
+  const action = new Action()
   const after = await call(
     {
       method: 'PATCH',
@@ -66,11 +67,9 @@ export async function changeRecord(before: DnsRecord, changes: RecordFields): Pr
       params: paramsOf(before),
       body: changes as Api.DnsRecordPatch,
     },
-    { ifMatch },
+    { action, ifMatch: before.revision },
   )
-  // Another spelling of the same value changes nothing, and its revision is that of an older change.
-  const undo = after.revision === before.revision ? undefined : undoOf(after.revision)
-  await report(t('itemSaved', { name: titleOf(after) }), undo)
+  await report(action, t('itemSaved', { name: titleOf(after) }))
 }
 
 export const recordDeletionOf = (
@@ -82,6 +81,7 @@ export const recordDeletionOf = (
 })
 
 export async function deleteRecord(record: DnsRecord): Promise<void> {
-  const revision = await callForRevision(recordDeletionOf(record))
-  await report(t('itemDeleted', { name: titleOf(record) }), undoOf(revision))
+  const action = new Action()
+  await call(recordDeletionOf(record), { action })
+  await report(action, t('itemDeleted', { name: titleOf(record) }))
 }

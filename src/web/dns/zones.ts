@@ -1,15 +1,16 @@
 // DNS zones, and the calls that change them, with undo.
 
 import type { ReactNode } from 'react'
+import { Action } from '../api/action'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { isAddressChange, isNumberChange, refreshWhen } from '../api/refresh-rules'
 import type { Entered, Request } from '../api/request'
 import type { Api } from '../api/types'
+import { announce } from '../parts/announce'
 import { liveQueryKey, useItem, usePart } from '../parts/useData'
 import { usePagedList } from '../parts/usePagedList'
 import { t } from '../ui/i18n'
-import { showNotice } from '../ui/Notice'
 
 export type Zone = Api.Zone
 /** As typed: the node checks the values. */
@@ -65,17 +66,19 @@ async function refresh(): Promise<void> {
   await queryClient.invalidateQueries({ queryKey: recordsKey })
 }
 
-export async function report(text: string, undo?: () => Promise<unknown>): Promise<void> {
-  showNotice(text, undo && (() => undo().then(refresh)))
+export async function report(action: Action, text: string): Promise<void> {
+  announce(action, text)
   await refresh()
 }
 
 export async function createZone(fields: ZoneFields): Promise<Zone> {
-  const zone = await call({ method: 'POST', path: '/api/v1/zones', body: fields as Api.NewZone })
+  const action = new Action()
+  const zone = await call(
+    { method: 'POST', path: '/api/v1/zones', body: fields as Api.NewZone },
+    { action },
+  )
   const names = [zone.name, ...(zone.reverse_zones ?? [])]
-  await report(t('itemCreated', { name: names.join(', ') }), async () => {
-    for (const name of names) await call(zoneDeletionOf(name))
-  })
+  await report(action, t('itemCreated', { name: names.join(', ') }))
   return zone
 }
 
@@ -86,17 +89,13 @@ export async function changeZone(before: Zone, fields: ZoneFields): Promise<void
     name => JSON.stringify(fields[name]) !== JSON.stringify(old[name]),
   )
   if (names.length === 0) return
-  const send = (values: ZoneFields) =>
-    call({
-      method: 'PATCH',
-      path: '/api/v1/zones/{name}',
-      params: { name: before.name },
-      body: Object.fromEntries(names.map(name => [name, values[name]])),
-    })
-  await send(fields)
-  // The former key's secret cannot be read back, and secondaries would not follow a serial that goes back.
-  const undo = names.includes('tsig') || names.includes('set_serial') ? undefined : () => send(old)
-  await report(t('itemSaved', { name: before.name }), undo)
+  const body = Object.fromEntries(names.map(name => [name, fields[name]]))
+  const action = new Action()
+  await call(
+    { method: 'PATCH', path: '/api/v1/zones/{name}', params: { name: before.name }, body },
+    { action },
+  )
+  await report(action, t('itemSaved', { name: before.name }))
 }
 
 export const zoneDeletionOf = (name: string): Request<'DELETE', '/api/v1/zones/{name}'> => ({
@@ -106,6 +105,7 @@ export const zoneDeletionOf = (name: string): Request<'DELETE', '/api/v1/zones/{
 })
 
 export async function deleteZone({ name }: Zone): Promise<void> {
-  await call({ method: 'DELETE', path: '/api/v1/zones/{name}', params: { name } })
-  await report(t('itemDeleted', { name }))
+  const action = new Action()
+  await call(zoneDeletionOf(name), { action })
+  await report(action, t('itemDeleted', { name }))
 }

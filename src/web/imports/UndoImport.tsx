@@ -1,4 +1,4 @@
-// Undoes an import, after saying what that deletes and what it restores.
+// Undoes an import, after saying what the node's preview would delete, restore and leave.
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useRef, useState } from 'react'
@@ -7,7 +7,7 @@ import { Form } from '../parts/Form'
 import { useData } from '../parts/useData'
 import { FormPopover } from '../ui/FormPopover'
 import { t } from '../ui/i18n'
-import { type Import, runImportAction } from './imports'
+import { type Import, type Row, runImportAction } from './imports'
 import { Reason } from './Reason'
 
 const NAMED_MAX = 8
@@ -26,22 +26,61 @@ export function UndoImport({ importJob }: Props): ReactNode {
       </Button>
       {isAsking && (
         <FormPopover anchor={() => button.current} label={question} onClose={close}>
-          <Form
-            className="edit undo-import"
-            button={t('undoImport')}
-            onCancel={close}
-            send={() => runImportAction(importJob.id, 'undo')}
-          >
-            <h2 tabIndex={-1} ref={heading => heading?.focus()}>
-              {question}
-            </h2>
-            <Affected importJob={importJob} result="add" />
-            <Affected importJob={importJob} result="change" />
-            <Staying importJob={importJob} />
-          </Form>
+          <Question importJob={importJob} question={question} onClose={close} />
         </FormPopover>
       )}
     </>
+  )
+}
+
+type QuestionProps = Props & { readonly question: string; readonly onClose: () => void }
+
+/** The button appears only once the preview has answered, so that nobody confirms a guess. */
+function Question({ importJob, question, onClose }: QuestionProps): ReactNode {
+  const { id } = importJob
+  const request = {
+    path: '/api/v1/imports/{id}/rows',
+    params: { id },
+    query: { would_stay: true },
+  } as const
+  const {
+    data: staying,
+    error,
+    isPending,
+  } = useQuery({
+    queryKey: ['import-would-stay', id],
+    queryFn: ({ signal }) => call({ method: 'GET', ...request }, { signal }),
+    gcTime: 0,
+  })
+  if (isPending)
+    return (
+      <p className="edit undo-import quiet" role="status">
+        {t('undoChecking')}
+      </p>
+    )
+  return (
+    <Form
+      className="edit undo-import"
+      button={t('undoImport')}
+      onCancel={onClose}
+      send={() => runImportAction(id, 'undo')}
+    >
+      <h2 tabIndex={-1} ref={heading => heading?.focus()}>
+        {question}
+      </h2>
+      {error && <p className="wrong-word">{error.message}</p>}
+      {staying?.length === 0 && (
+        <>
+          <Affected importJob={importJob} result="add" />
+          <Affected importJob={importJob} result="change" />
+        </>
+      )}
+      {staying?.length ? (
+        <Staying rows={staying} />
+      ) : (
+        <p className="quiet">{t('undoImportKeeps')}</p>
+      )}
+    </Form>
   )
 }
 
@@ -68,28 +107,18 @@ function Affected({ importJob, result }: Props & { readonly result: 'add' | 'cha
   )
 }
 
-/** Shows only the general rule until the server has answered, or if it refuses the preview. */
-function Staying({ importJob: { id } }: Props): ReactNode {
-  const query = { would_stay: true, limit: NAMED_MAX + 1 }
-  const { data: rows = [] } = useQuery({
-    queryKey: ['import-would-stay', id],
-    queryFn: () =>
-      call({ method: 'GET', path: '/api/v1/imports/{id}/rows', params: { id }, query }).catch(
-        () => [],
-      ),
-    gcTime: 0,
-  })
-  if (rows.length === 0) return <p className="quiet">{t('undoImportKeeps')}</p>
+function Staying({ rows }: { readonly rows: readonly Row[] }): ReactNode {
   return (
     <div>
-      <p>{t('undoImportExcept')}</p>
+      <p>{t('undoImportStays', { n: rows.length })}</p>
       {rows.slice(0, NAMED_MAX).map(({ row, type, value, reason_parts: parts }) => (
         <p key={`${row} ${type} ${value}`}>
           <span className="mono">{type === 'dhcp' ? `DHCP ${value}` : value}</span>:{' '}
           <Reason parts={parts.slice(1)} />
         </p>
       ))}
-      {rows.length > NAMED_MAX && <p>…</p>}
+      {rows.length > NAMED_MAX && <p>{t('andMore', { n: rows.length - NAMED_MAX })}</p>}
+      <p>{t('undoImportRest')}</p>
     </div>
   )
 }

@@ -45,7 +45,7 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
     // Somebody may have taken an address of the block since it was shown.
     const effects = await dryRun.confirms(creationOf(body), adoptsAddresses)
     if (!effects) return
-    await createNetwork(body, effects)
+    await createNetwork(body)
     onClose()
   })
   const wrongField = fieldErrorOf(error, form.current)?.field

@@ -4,7 +4,7 @@ import { Button } from '@mantine/core'
 import { type ReactNode, useCallback, useRef, useState } from 'react'
 import { useMayChange } from '../api/rights'
 import type { Api } from '../api/types'
-import { changedValues, previousValues } from '../parts/customValues'
+import { changedValues } from '../parts/customValues'
 import { FieldErrorContext, fieldErrorOf } from '../parts/field-error'
 import { FormButtons, useSubmit } from '../ui/Form'
 import { FormPopover } from '../ui/FormPopover'
@@ -98,11 +98,7 @@ function EditForm({ network, inTree, onClose, onDelete }: EditProps): ReactNode 
       ...changesBetween(old, typed, known),
       ...(hasValues && { custom_fields: values }),
     }
-    const previous = {
-      ...changesBetween(typed, old, known),
-      ...(hasValues && { custom_fields: previousValues(values, before.custom_fields) }),
-    }
-    if (Object.keys(changes).length > 0) await changeNetwork(network, changes, previous)
+    if (Object.keys(changes).length > 0) await changeNetwork(network, changes)
     onClose()
   })
   const fieldError = fieldErrorOf(refusal, form.current)

@@ -42,7 +42,7 @@ export function NewNetworkForm({ initial, onDone, onCancel }: Props): ReactNode 
     }
     const effects = await dryRun.confirms(creationOf(body), adoptsAddresses)
     if (!effects) return
-    onDone(await createNetwork(body, effects))
+    onDone(await createNetwork(body))
   })
   const fieldError = fieldErrorOf(refusal, form.current)
   return (

@@ -1,24 +1,17 @@
 // Network actions. Each shows a one-line notice, with an undo button where possible.
 
-import { undoRevision } from '../addresses/move'
-import { call, callForRevision } from '../api/call'
+import { Action } from '../api/action'
+import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Body, Request, Target } from '../api/request'
 import type { Api } from '../api/types'
-import { openWarnings } from '../api/warnings'
+import { announce } from '../parts/announce'
 import { t } from '../ui/i18n'
-import { showNotice } from '../ui/Notice'
 import type { Network } from './tree/tree'
 import { networkTreeKey } from './tree/tree-query'
-import { adoptsAddresses } from './useDryRun'
 
 /** Refetches the network trees (the "forest") and details now instead of waiting for the change feed. */
 const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: networkTreeKey })
-
-async function report(text: string, undo?: () => Promise<unknown>): Promise<void> {
-  showNotice(text, undo && (() => undo().then(refresh)))
-  await refresh()
-}
 
 type NewNetwork = Body<'POST', '/api/v1/networks'>
 export type NetworkChanges = Body<'PATCH', '/api/v1/networks/{id}'>
@@ -29,28 +22,28 @@ export const creationOf = (body: NewNetwork): Request<'POST', '/api/v1/networks'
   body,
 })
 
-/** @param effects of the same request's dry run @throws Refusal */
-export async function createNetwork(body: NewNetwork, effects: Api.DryRun): Promise<Api.Network> {
-  const created = await call(creationOf(body))
-  const { id, cidr, description: name } = created
+/** @throws Refusal */
+export async function createNetwork(body: NewNetwork): Promise<Api.Network> {
+  const action = new Action()
+  const created = await call(creationOf(body), { action })
+  const { cidr, description: name } = created
   const text = name ? t('namedNetworkCreated', { cidr, name }) : t('networkCreated', { cidr })
-  // A network that holds something cannot be deleted.
-  const isEmpty = !adoptsAddresses(effects) && !created.gateway_name
-  const undo = () => call({ method: 'DELETE', path: '/api/v1/networks/{id}', params: { id } })
-  await report(text, isEmpty ? undo : undefined)
+  announce(action, text)
+  await refresh()
   return created
 }
 
-/** @param previous the patch that undoes `changes` */
 export async function changeNetwork(
   { id, cidr }: Api.Network,
   changes: NetworkChanges,
-  previous: NetworkChanges,
 ): Promise<void> {
-  const patch = (body: NetworkChanges) =>
-    call({ method: 'PATCH', path: '/api/v1/networks/{id}', params: { id }, body })
-  await patch(changes)
-  await report(t('addressUpdated', { ip: cidr }), () => patch(previous))
+  const action = new Action()
+  await call(
+    { method: 'PATCH', path: '/api/v1/networks/{id}', params: { id }, body: changes },
+    { action },
+  )
+  announce(action, t('addressUpdated', { ip: cidr }))
+  await refresh()
 }
 
 /** What becomes of the contents. Without a mode, the node refuses to delete a network that has addresses. */
@@ -74,13 +67,9 @@ export async function deleteAsPreviewed<P extends '/api/v1/networks/{id}' | '/ap
   notice: string,
 ): Promise<void> {
   const query = { ...(request as Target).query, if_contents: effects.contents?.digest }
-  const earlierWarnings = openWarnings.get()
-  const revision = await callForRevision<'DELETE', P>({ ...request, query })
-  const warnings = openWarnings.get().filter(warning => !earlierWarnings.includes(warning))
-  showNotice(
-    notice,
-    effects.deleted[0]?.undoable ? () => undoRevision(revision, warnings) : undefined,
-  )
+  const action = new Action()
+  await call<'DELETE', P>({ ...request, query }, { action })
+  announce(action, notice)
   void queryClient.invalidateQueries()
 }
 
@@ -92,30 +81,16 @@ export type Reshaping = Request<'POST', ReshapePath>
 /** @param effects of the same request's dry run */
 export async function reshapeNetwork(
   { cidr }: Network,
-  action: ReshapeAction,
+  kind: ReshapeAction,
   request: Reshaping,
-  { deleted, adopted, warnings = [] }: Api.DryRun,
+  { deleted }: Api.DryRun,
 ): Promise<void> {
-  const parts = [await call(request)].flat()
-  const { cidr: target, vrf, revision } = parts[0] as Api.Network
+  const action = new Action()
+  const parts = [await call(request, { action })].flat()
+  const { cidr: target, vrf } = parts[0] as Api.Network
   const other = deleted[0]?.cidr ?? ''
-  const isUndoable = deleted.length === 0 && !Object.values(adopted).some(Boolean)
   // Zones, grants and the user's own rights may have changed too.
-  const refreshAll = (): void => void queryClient.invalidateQueries()
-  const undo = async (): Promise<void> => {
-    await call({
-      method: 'POST',
-      path: '/api/v1/changes/{revision}/undo',
-      params: { revision },
-      body: {},
-    })
-    const outdated = new Set(warnings.map(({ message }) => message))
-    openWarnings.set(openWarnings.get().filter(({ message }) => !outdated.has(message)))
-    refreshAll()
-  }
-  refreshAll()
-  await report(
-    t(`${action}Done`, { cidr, target, vrf, other, n: parts.length }),
-    isUndoable ? undo : undefined,
-  )
+  void queryClient.invalidateQueries()
+  announce(action, t(`${kind}Done`, { cidr, target, vrf, other, n: parts.length }))
+  await refresh()
 }

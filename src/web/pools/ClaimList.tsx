@@ -9,7 +9,7 @@ import { exactTime, formatRelativeTime, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { releaseConsequence } from '../vlans/vlans'
 import { type FreeRange, isFree, type Row } from './free-ranges'
-import { type Claim, isReleaseFinal, type PoolRef, release, releaseOfValue } from './pools'
+import { type Claim, type PoolRef, release, releaseOfValue } from './pools'
 
 type Props = {
   readonly pool: PoolRef
@@ -86,20 +86,18 @@ export function ClaimList({ pool, rows, mayAllocate, onPickFree }: Props): React
               </button>
             )
           : changeable.has(row.id) &&
-            (isReleaseFinal(row) ? (
+            (row.networks ? (
               <Confirm
                 button={t('release')}
-                consequence={
-                  row.networks ? releaseConsequence(row) : t('goesWithNumber', { value: row.value })
-                }
+                consequence={releaseConsequence(row)}
                 preview={() => releaseOfValue(pool.family, pool.name, row.value)}
-                send={() => release(pool.family, pool.name, row)}
+                send={() => release(pool.family, pool.name, row.value)}
               />
             ) : (
               <ActionButton
                 variant="subtle"
                 preview={() => releaseOfValue(pool.family, pool.name, row.value)}
-                work={() => release(pool.family, pool.name, row)}
+                work={() => release(pool.family, pool.name, row.value)}
               >
                 {t('release')}
                 <span className="unseen"> {row.value}</span>

@@ -9,7 +9,6 @@ import {
   deletePool,
   type IpPool,
   type NumberPool,
-  type PoolFields,
   type Strategy,
   strategiesFor,
   wholeDeletionOf,
@@ -27,8 +26,6 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
   const strategy = 'cidr' in otherFields ? (otherFields.strategy ?? 'first') : undefined
   const isVlanPool = 'kind' in otherFields && otherFields.kind === 'vlan'
   const domain = isVlanPool ? otherFields.admin_value : null
-  /** The values that "Undo" restores after saving. */
-  const before: PoolFields = { description, admin_value: domain, ...(strategy && { strategy }) }
   const save = async (readField: FieldReader): Promise<void> => {
     const newDescription = readField('description') || null
     const chosenStrategy = readField('strategy') as Strategy
@@ -38,7 +35,7 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
       ...(newDescription !== description && { description: newDescription }),
       ...(strategy && chosenStrategy !== strategy && { strategy: chosenStrategy }),
     }
-    if (Object.keys(changed).length > 0) await changePool({ family, name }, before, changed)
+    if (Object.keys(changed).length > 0) await changePool({ family, name }, changed)
     onClose()
   }
   return (
@@ -79,7 +76,7 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
         }
         preview={() => wholeDeletionOf(family, name)}
         send={async () => {
-          await deletePool(family, pool)
+          await deletePool(family, name)
           navigate('pools')
         }}
       />

@@ -1,13 +1,13 @@
 // IP pools allocate blocks. Number pools allocate VLAN ids, AS numbers, route targets and route distinguishers.
-// The function passed to `showNotice` is the action of the notice's Undo button.
 
-import { undoRevision } from '../addresses/move'
-import { call, callForRevision } from '../api/call'
+import { Action } from '../api/action'
+import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { isAddressChange, isDnsChange, refreshWhen } from '../api/refresh-rules'
 import type { Entered, Request } from '../api/request'
-import type { Allocation, Api } from '../api/types'
+import type { Api } from '../api/types'
 import { openWarnings } from '../api/warnings'
+import { announce } from '../parts/announce'
 import { liveQueryKey } from '../parts/useData'
 import { copy } from '../ui/copy'
 import { t } from '../ui/i18n'
@@ -74,37 +74,46 @@ type AllocateRequest = {
 /** Allocates a value and copies it to the clipboard. @throws Refusal */
 export async function allocate({ family, name }: PoolRef, body: AllocateRequest): Promise<void> {
   const owner = body.holder ?? body.allocated_to
-  const value = await takeValue({ family, name }, body)
+  const action = new Action()
+  const value = await takeValue({ family, name }, body, action)
   const isCopied = await copy(value)
   const message = owner
     ? t('belongsTo', { ip: value, name: owner })
     : t('addressAllocated', { ip: value })
-  const undo = async (): Promise<void> => {
-    await call(releaseOfValue(family, name, value))
-    await refresh()
-  }
-  // A holder may have had the value before, and an undo would release it.
-  showNotice(isCopied ? `${message} ${t('copied')}` : message, body.holder ? undefined : undo)
+  const text = isCopied ? `${message} ${t('copied')}` : message
+  // A holder that has a value already gets it again, and the user still needs to learn which one it is.
+  if (action.revisions.length === 0) showNotice(text)
+  else announce(action, text)
   await refresh()
 }
 
-async function takeValue({ family, name }: PoolRef, body: AllocateRequest): Promise<string> {
+async function takeValue(
+  { family, name }: PoolRef,
+  body: AllocateRequest,
+  action: Action,
+): Promise<string> {
   const params = { name }
   if (family === 'number') {
-    const claim = await call({
-      method: 'POST',
-      path: '/api/v1/number-pools/{name}/allocate',
-      params,
-      body: body as Api.NewNumber,
-    })
+    const claim = await call(
+      {
+        method: 'POST',
+        path: '/api/v1/number-pools/{name}/allocate',
+        params,
+        body: body as Api.NewNumber,
+      },
+      { action },
+    )
     return claim.value
   }
-  const block = await call({
-    method: 'POST',
-    path: '/api/v1/ip-pools/{name}/allocate',
-    params,
-    body: body as Api.NewBlock,
-  })
+  const block = await call(
+    {
+      method: 'POST',
+      path: '/api/v1/ip-pools/{name}/allocate',
+      params,
+      body: body as Api.NewBlock,
+    },
+    { action },
+  )
   return block.allocated_cidr
 }
 
@@ -119,45 +128,11 @@ export const releaseOfValue = (
   body: family === 'ip' ? { allocated_cidr: value } : { value },
 })
 
-/** Undo takes a number again, but brings back neither its networks nor its tags and fields. */
-export const isReleaseFinal = ({ networks, tags, custom_fields: fields }: Claim): boolean =>
-  Boolean(networks || tags || fields)
-
-export async function release(family: 'ip' | 'number', name: string, claim: Claim): Promise<void> {
-  const { value, name: claimName, allocated_to, description } = claim
-  const block = family === 'ip' ? await allocationOf(value) : undefined
-  await call(releaseOfValue(family, name, value))
-  const undo = async (): Promise<void> => {
-    if (block)
-      await call({
-        method: 'POST',
-        path: '/api/v1/allocations/{id}/restore',
-        params: { id: block.id },
-        body: {},
-      })
-    else {
-      const body = { value, name: claimName, allocated_to, description, holder: claim.holders?.[0] }
-      await call({
-        method: 'POST',
-        path: `/api/v1/${family}-pools/{name}/allocate`,
-        params: { name },
-        body,
-      })
-    }
-    await refresh()
-  }
-  showNotice(t('addressReleased', { ip: value }), isReleaseFinal(claim) ? undefined : undo)
+export async function release(family: 'ip' | 'number', name: string, value: string): Promise<void> {
+  const action = new Action()
+  await call(releaseOfValue(family, name, value), { action })
+  announce(action, t('addressReleased', { ip: value }))
   await refresh()
-}
-
-/** Finds the block's allocation record, which is needed to undo its release. */
-async function allocationOf(cidr: string): Promise<Allocation | undefined> {
-  const found = await call({
-    method: 'GET',
-    path: '/api/v1/allocations',
-    query: { vrf: 'default', ip: cidr.split('/')[0] },
-  })
-  return found.find(({ allocated_cidr }) => allocated_cidr === cidr)
 }
 
 export type PoolFields = {
@@ -168,47 +143,44 @@ export type PoolFields = {
 
 export async function changePool(
   { family, name }: PoolRef,
-  before: PoolFields,
   changed: Partial<PoolFields>,
 ): Promise<void> {
-  const patch = (body: Partial<PoolFields>) =>
-    call({ method: 'PATCH', path: `/api/v1/${family}-pools/{name}`, params: { name }, body })
-  const names = Object.keys(changed) as (keyof PoolFields)[]
   const outdated = openWarnings
     .get()
     .filter(
       ({ code, details }) =>
         code === 'vlan-ids-shared' && [details?.pool, details?.other].includes(name),
     )
-  await patch(changed)
+  const action = new Action()
+  await call(
+    { method: 'PATCH', path: `/api/v1/${family}-pools/{name}`, params: { name }, body: changed },
+    { action },
+  )
   if ('admin_value' in changed)
     openWarnings.set(openWarnings.get().filter(one => !outdated.includes(one)))
-  showNotice(t('itemSaved', { name }), async () => {
-    await patch(Object.fromEntries(names.map(field => [field, before[field]])))
-    await refresh()
-  })
+  announce(action, t('itemSaved', { name }))
   await refresh()
 }
 
 type NewPool = { readonly name: string } & (Entered<Api.NewIpPool> | Entered<Api.NewNumberPool>)
 
 export async function createPool(family: 'ip' | 'number', body: NewPool): Promise<void> {
-  await call({
-    method: 'POST',
-    path: `/api/v1/${family}-pools`,
-    body: body as Api.NewIpPool | Api.NewNumberPool,
-  })
-  showNotice(t('itemCreated', { name: body.name }), async () => {
-    await call(poolDeletionOf(family, body.name))
-    await refresh()
-  })
+  const action = new Action()
+  await call(
+    {
+      method: 'POST',
+      path: `/api/v1/${family}-pools`,
+      body: body as Api.NewIpPool | Api.NewNumberPool,
+    },
+    { action },
+  )
+  announce(action, t('itemCreated', { name: body.name }))
   await refresh()
 }
 
-const poolDeletionOf = (
-  family: 'ip' | 'number',
-  name: string,
-): Request<'DELETE', '/api/v1/ip-pools/{name}' | '/api/v1/number-pools/{name}'> => ({
+type PoolPath = '/api/v1/ip-pools/{name}' | '/api/v1/number-pools/{name}'
+
+const poolDeletionOf = (family: 'ip' | 'number', name: string): Request<'DELETE', PoolPath> => ({
   method: 'DELETE',
   path: `/api/v1/${family}-pools/{name}`,
   params: { name },
@@ -225,13 +197,9 @@ export const wholeDeletionOf = (family: 'ip' | 'number', name: string) =>
         query: { with_contents: true },
       } as const)
 
-export async function deletePool(
-  family: 'ip' | 'number',
-  pool: IpPool | NumberPool,
-): Promise<void> {
-  const { name } = pool
-  const revision = await callForRevision(wholeDeletionOf(family, name))
-  const canUndo = 'kind' in pool && (pool.kind === 'vlan' || pool.kind === 'asn')
-  showNotice(t('itemDeleted', { name }), canUndo ? () => undoRevision(revision) : undefined)
+export async function deletePool(family: 'ip' | 'number', name: string): Promise<void> {
+  const action = new Action()
+  await call<'DELETE', PoolPath>(wholeDeletionOf(family, name), { action })
+  announce(action, t('itemDeleted', { name }))
   await refresh()
 }

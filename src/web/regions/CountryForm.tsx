@@ -24,7 +24,7 @@ export function CountryForm({ country, onClose }: Props): ReactNode {
       x_start: Number(readField('x_start')),
       x_end: Number(readField('x_end')),
     }
-    await (before ? changeCountry(before, fields) : createCountry(fields))
+    await (before ? changeCountry(fields) : createCountry(fields))
     if (before) onClose()
     else navigate(`places/${fields.country_code}`)
   }

@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
+import { AskFirst } from '../addresses/AskFirst'
 import { useHasPermission } from '../api/session'
-import { ActionButton } from '../parts/ActionButton'
 import { Field, Form } from '../parts/Form'
 import { useAllPages } from '../parts/useAllPages'
 import { t } from '../ui/i18n'
@@ -69,7 +69,11 @@ function ReservationItem({ reserved }: { readonly reserved: RegionReservation })
           <Button variant="default" onClick={() => setConverting(true)}>
             {t('createRegion')}
           </Button>{' '}
-          <ActionButton work={() => cancelReservation(reserved)}>{t('release')}</ActionButton>
+          <AskFirst
+            label={t('release')}
+            question={t('askReleaseAll', { addresses: reserved.reserved_address })}
+            work={() => cancelReservation(reserved)}
+          />
         </div>
       )}
     </li>

@@ -1,8 +1,9 @@
 // Creates, edits and deletes countries, each of which owns a part of 10.0.0.0/8.
+import { Action } from '../api/action'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import { announce } from '../parts/announce'
 import { t } from '../ui/i18n'
-import { showNotice } from '../ui/Notice'
 import { type Country, countriesKey } from './regions'
 
 export type CountryFields = Pick<
@@ -11,62 +12,50 @@ export type CountryFields = Pick<
 >
 
 const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: countriesKey })
-/** Wraps the action behind a notice's Undo button so that it also reloads the countries. */
-const withRefresh = (undo: () => Promise<unknown>) => async (): Promise<void> => {
-  await undo()
-  await refresh()
-}
 
 /** @throws Refusal */
 export async function createCountry(fields: CountryFields): Promise<void> {
-  const { country_code: code, country: name } = await call({
-    method: 'POST',
-    path: '/ipam/countries',
-    body: fields,
-  })
-  showNotice(
-    t('itemCreated', { name }),
-    withRefresh(() =>
-      call({ method: 'DELETE', path: '/ipam/countries/{country}', params: { country: code } }),
-    ),
+  const action = new Action()
+  const { country: name } = await call(
+    {
+      method: 'POST',
+      path: '/ipam/countries',
+      body: fields,
+    },
+    { action },
   )
+  announce(action, t('itemCreated', { name }))
   await refresh()
 }
 
 /** @throws Refusal */
-export async function changeCountry(before: CountryFields, fields: CountryFields): Promise<void> {
+export async function changeCountry(fields: CountryFields): Promise<void> {
   const { country_code: code, ...after } = fields
-  const { country_code: _, ...previous } = before
-  await call({
-    method: 'PATCH',
-    path: '/ipam/countries/{country}',
-    params: { country: code },
-    body: after,
-  })
-  showNotice(
-    t('itemSaved', { name: fields.country }),
-    withRefresh(() =>
-      call({
-        method: 'PATCH',
-        path: '/ipam/countries/{country}',
-        params: { country: code },
-        body: previous,
-      }),
-    ),
+  const action = new Action()
+  await call(
+    {
+      method: 'PATCH',
+      path: '/ipam/countries/{country}',
+      params: { country: code },
+      body: after,
+    },
+    { action },
   )
+  announce(action, t('itemSaved', { name: fields.country }))
   await refresh()
 }
 
 /** Its regions are kept, and belong to it again if it is recreated. */
 export async function deleteCountry(fields: CountryFields): Promise<void> {
-  await call({
-    method: 'DELETE',
-    path: '/ipam/countries/{country}',
-    params: { country: fields.country_code },
-  })
-  showNotice(
-    t('itemDeleted', { name: fields.country }),
-    withRefresh(() => call({ method: 'POST', path: '/ipam/countries', body: fields })),
+  const action = new Action()
+  await call(
+    {
+      method: 'DELETE',
+      path: '/ipam/countries/{country}',
+      params: { country: fields.country_code },
+    },
+    { action },
   )
+  announce(action, t('itemDeleted', { name: fields.country }))
   await refresh()
 }

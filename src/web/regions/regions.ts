@@ -1,9 +1,11 @@
 // Country and region types, and the API calls that create, reserve and release regions. A region is a network
 // 10.X.Y.0/24, and each country owns a range of X.
 
+import { Action } from '../api/action'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Api } from '../api/types'
+import { announce } from '../parts/announce'
 import { liveQueryKey } from '../parts/useData'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
@@ -22,20 +24,9 @@ const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: c
 /** Creates the country's next free region. @throws Refusal */
 export async function createRegion(country: string, name: string): Promise<void> {
   const body = { country_code: country, region_name: name }
-  const { region_id: id, cidr } = await call({ method: 'POST', path: '/ipam/regions', body })
-  await announceCreated(id, cidr, name)
-}
-
-async function announceCreated(id: string, cidr: string, name: string): Promise<void> {
-  showNotice(t('namedNetworkCreated', { cidr, name }), async () => {
-    await call({
-      method: 'DELETE',
-      path: '/ipam/regions/{id}',
-      params: { id },
-      query: { reason: t('undo') },
-    })
-    await refresh()
-  })
+  const action = new Action()
+  const { cidr } = await call({ method: 'POST', path: '/ipam/regions', body }, { action })
+  announce(action, t('namedNetworkCreated', { cidr, name }))
   await refresh()
 }
 
@@ -50,22 +41,17 @@ export type RegionFields = {
  * @throws Refusal
  */
 export async function changeRegion(region: Region, changed: Partial<RegionFields>): Promise<void> {
-  const names = Object.keys(changed) as (keyof RegionFields)[]
-  await call({
-    method: 'PATCH',
-    path: '/ipam/regions/{id}',
-    params: { id: region.region_id },
-    body: changed,
-  })
-  showNotice(t('addressUpdated', { ip: region.cidr }), async () => {
-    await call({
+  const action = new Action()
+  await call(
+    {
       method: 'PATCH',
       path: '/ipam/regions/{id}',
       params: { id: region.region_id },
-      body: Object.fromEntries(names.map(name => [name, region[name]])),
-    })
-    await refresh()
-  })
+      body: changed,
+    },
+    { action },
+  )
+  announce(action, t('addressUpdated', { ip: region.cidr }))
   await refresh()
 }
 
@@ -87,15 +73,9 @@ export async function reserveRegion(
   reason: string,
 ): Promise<void> {
   const body = { resource_type: 'region', x_octet, y_octet, reason: reason || null } as const
-  const reservation = await call({ method: 'POST', path: '/ipam/reservations', body })
-  showNotice(t('addressReserved', { ip: reservation.reserved_address }), async () => {
-    await call({
-      method: 'DELETE',
-      path: '/ipam/reservations/{id}',
-      params: { id: reservation.reservation_id },
-    })
-    await refresh()
-  })
+  const action = new Action()
+  const reservation = await call({ method: 'POST', path: '/ipam/reservations', body }, { action })
+  announce(action, t('addressReserved', { ip: reservation.reserved_address }))
   await refresh()
 }
 
@@ -104,20 +84,24 @@ export async function convertReservation(
   { reservation_id: id, reserved_address: cidr }: RegionReservation,
   name: string,
 ): Promise<void> {
-  const { resource_id } = await call({
-    method: 'POST',
-    path: '/ipam/reservations/{id}/convert',
-    params: { id },
-    body: { region_name: name },
-  })
-  await announceCreated(resource_id, cidr, name)
+  const action = new Action()
+  await call(
+    {
+      method: 'POST',
+      path: '/ipam/reservations/{id}/convert',
+      params: { id },
+      body: { region_name: name },
+    },
+    { action },
+  )
+  announce(action, t('namedNetworkCreated', { cidr, name }))
+  await refresh()
 }
 
 export async function cancelReservation(reserved: RegionReservation): Promise<void> {
-  const { reservation_id: id, reserved_address: cidr, x_octet, reason } = reserved
-  await call({ method: 'DELETE', path: '/ipam/reservations/{id}', params: { id } })
-  showNotice(t('addressReleased', { ip: cidr }), () =>
-    reserveRegion({ cidr, x_octet, y_octet: Number(cidr.split('.')[2]) }, reason ?? ''),
-  )
+  const { reservation_id: id, reserved_address: cidr } = reserved
+  const action = new Action()
+  await call({ method: 'DELETE', path: '/ipam/reservations/{id}', params: { id } }, { action })
+  announce(action, t('addressReleased', { ip: cidr }))
   await refresh()
 }

@@ -2,9 +2,11 @@
 
 import type { ReactNode } from 'react'
 import { GrantLines } from '../access/GrantLines'
+import { Action } from '../api/action'
 import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
 import { signIn, useSession } from '../api/session'
+import { announce } from '../parts/announce'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
@@ -19,14 +21,13 @@ export function AccountSettings({ sections }: SectionProps): ReactNode {
   const profile = useData(key, { path: '/api/auth/profile' })
   const session = useSession()
   const grants = session?.grants ?? []
-  const setEmail = async (email: string): Promise<void> => {
-    await call({ method: 'PUT', path: '/api/auth/profile', body: { email } })
-    await queryClient.invalidateQueries({ queryKey: key })
-  }
   const save = async (readField: FieldReader): Promise<void> => {
     if (!profile) return
-    await setEmail(readField('email'))
-    showNotice(t('itemSaved', { name: profile.username }), () => setEmail(profile.email))
+    const body = { email: readField('email') }
+    const action = new Action()
+    await call({ method: 'PUT', path: '/api/auth/profile', body }, { action })
+    await queryClient.invalidateQueries({ queryKey: key })
+    announce(action, t('itemSaved', { name: profile.username }))
   }
   const changePassword = async (
     _readTrimmed: FieldReader,

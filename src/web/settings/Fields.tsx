@@ -26,17 +26,10 @@ const entityLabels = { ip: 'onAddresses', subnet: 'onNetworks' } as const
 const customFields = new Catalogue<CustomField, Api.NewCustomField>({
   key: ['api/custom-fields'],
   nameOf: ({ field_name }) => field_name,
-  bodyOf: ({ entity_type, field_name, field_type, is_required, field_options }) => ({
-    entity_type,
-    field_name,
-    field_type,
-    is_required,
-    field_options,
-  }),
   list: signal => readWholeList({ path: '/api/custom-fields' }, signal),
-  create: body => call({ method: 'POST', path: '/api/custom-fields', body }),
-  change: (params, { entity_type: _, ...body }) =>
-    call({ method: 'PUT', path: '/api/custom-fields/{id}', params, body }),
+  create: (body, action) => call({ method: 'POST', path: '/api/custom-fields', body }, { action }),
+  change: (params, { entity_type: _, ...body }, action) =>
+    call({ method: 'PUT', path: '/api/custom-fields/{id}', params, body }, { action }),
   removalPath: '/api/custom-fields/{id}',
 })
 

@@ -7,10 +7,11 @@ import {
   limitsText,
   revokeGrant,
   scopeText,
+  wordsOf,
 } from '../access/grants'
+import { AskFirst } from '../addresses/AskFirst'
 import { useSession } from '../api/session'
 import type { Grant } from '../api/types'
-import { ActionButton } from '../parts/ActionButton'
 import { type Column, List } from '../parts/List'
 import { ListFilter } from '../parts/ListFilter'
 import { SummaryPage } from '../parts/Page'
@@ -82,13 +83,13 @@ const columns = (): Column<Grant>[] => [
     title: t('revokeGrant'),
     cellClass: 'right deed',
     cell: grant => (
-      <ActionButton variant="subtle" work={() => revokeGrant(grant)}>
-        {t('revokeGrant')}
-        <span className="unseen">
-          {' '}
-          {holderText(grant)} {scopeText(grant.scope)}
-        </span>
-      </ActionButton>
+      <AskFirst
+        variant="subtle"
+        label={t('revokeGrant')}
+        question={t('askRevokeGrant', wordsOf(grant))}
+        work={() => revokeGrant(grant)}
+        subject={`${holderText(grant)} ${scopeText(grant.scope)}`}
+      />
     ),
   },
 ]

@@ -27,7 +27,7 @@ export function Mail({ sections }: SectionProps): ReactNode {
       .map(({ name }) => [name, readField(name)] as const)
       .filter(([name, text]) => text !== String(settings[name] ?? ''))
       .map(([name, text]) => [name, name === 'smtp_port' ? numberOrText(text) : text || null])
-    await changeSettings(settings, Object.fromEntries(changed))
+    await changeSettings(Object.fromEntries(changed))
   }
   const sendTest = async (): Promise<void> => {
     const error = await sendTestMail()

@@ -14,10 +14,10 @@ type Tag = Api.Tag
 const tags = new Catalogue<Tag, Api.NewTag>({
   key: ['api/tags'],
   nameOf: ({ name }) => name,
-  bodyOf: ({ name, color, description }) => ({ name, color, description }),
   list: signal => readWholeList({ path: '/api/tags' }, signal),
-  create: body => call({ method: 'POST', path: '/api/tags', body }),
-  change: (params, body) => call({ method: 'PUT', path: '/api/tags/{id}', params, body }),
+  create: (body, action) => call({ method: 'POST', path: '/api/tags', body }, { action }),
+  change: (params, body, action) =>
+    call({ method: 'PUT', path: '/api/tags/{id}', params, body }, { action }),
   removalPath: '/api/tags/{id}',
 })
 

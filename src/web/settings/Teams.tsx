@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { GrantsOf } from '../access/GrantLines'
+import type { Action } from '../api/action'
 import { call } from '../api/call'
 import type { Api } from '../api/types'
 import { withListChanges } from '../parts/changed-fields'
@@ -14,19 +15,17 @@ import type { SectionProps } from './SettingsPage'
 export const teams = new Catalogue<Api.Team, Api.NewTeam>({
   key: ['api/v1/teams'],
   nameOf: ({ name }) => name,
-  bodyOf: ({ name, description, users, groups }) => ({ name, description, users, groups }),
   list: signal => readWholeList({ path: '/api/v1/teams' }, signal),
-  create: body => call({ method: 'POST', path: '/api/v1/teams', body }),
+  create: (body, action) => call({ method: 'POST', path: '/api/v1/teams', body }, { action }),
   change: changeTeam,
   removalPath: '/api/v1/teams/{id}',
-  // Its grants would not come back.
-  isRemovalFinal: true,
 })
 
 /** The API replaces whole lists, which would bring back a member whom somebody else has removed since `before`. */
 async function changeTeam(
   params: Entry,
   changes: Api.TeamPatch,
+  action: Action,
   before: Api.TeamPatch,
 ): Promise<Api.Team> {
   const path = '/api/v1/teams/{id}'
@@ -37,7 +36,7 @@ async function changeTeam(
     ...(users && { users: withListChanges(current.users, before.users ?? [], users) }),
     ...(groups && { groups: withListChanges(current.groups, before.groups ?? [], groups) }),
   }
-  return call({ method: 'PATCH', path, params, body }, { ifMatch: current.revision })
+  return call({ method: 'PATCH', path, params, body }, { action, ifMatch: current.revision })
 }
 
 const split = (text: string, separator: RegExp): string[] =>

@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { undoRevision } from '../addresses/move'
 import { call } from '../api/call'
 import type { Api } from '../api/types'
 import { Field } from '../parts/Form'
@@ -17,23 +16,10 @@ const vrfs = new Catalogue<Vrf, Api.NewVrf>({
   // Shared with the VRF selector in the new network form.
   key: ['networks', 'vrfs'],
   nameOf: ({ name }) => name,
-  bodyOf: ({ name, description, rd = null, import_targets = [], export_targets = [] }) => ({
-    name,
-    description,
-    rd,
-    import_targets,
-    export_targets,
-  }),
   list: signal => readWholeList({ path: '/api/v1/vrfs' }, signal),
-  create: body => call({ method: 'POST', path: '/api/v1/vrfs', body }),
-  change: (params, body) => call({ method: 'PATCH', path: '/api/v1/vrfs/{id}', params, body }),
-  // The node's undo also releases the numbers that the change allocated.
-  undoChange: async (before, after) => {
-    if (after.revision !== before.revision) await undoRevision(after.revision)
-  },
-  // Deleting the VRF would leave its numbers allocated.
-  isCreationFinal: ({ rd, import_targets, export_targets }) =>
-    Boolean(rd || import_targets || export_targets),
+  create: (body, action) => call({ method: 'POST', path: '/api/v1/vrfs', body }, { action }),
+  change: (params, body, action) =>
+    call({ method: 'PATCH', path: '/api/v1/vrfs/{id}', params, body }, { action }),
   removalPath: '/api/v1/vrfs/{id}',
 })
 

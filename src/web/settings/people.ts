@@ -1,9 +1,11 @@
 // User management actions. They show a one-line notice, with an undo button where possible.
 
-import { call, callForRevision } from '../api/call'
+import { Action } from '../api/action'
+import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Request } from '../api/request'
 import type { Api } from '../api/types'
+import { announce } from '../parts/announce'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
 
@@ -47,18 +49,10 @@ export async function createServiceAccount(name: string, role: Role): Promise<nu
 
 type Changes = Partial<Pick<User, 'email' | 'role' | 'is_active'>> & { readonly password?: string }
 
-/** A password change cannot be undone, because the old password is unknown. */
-export async function changeUser(user: User, changes: Changes): Promise<void> {
-  const target = { method: 'PUT', path: '/api/users/{id}', params: { id: user.id } } as const
-  const revision = await callForRevision({ ...target, body: changes })
-  const names = Object.keys(changes) as (keyof User)[]
-  const before = Object.fromEntries(names.map(name => [name, user[name]]))
-  const undo = async (): Promise<void> => {
-    // An undo must not give back a role that somebody else has taken away since.
-    await call({ ...target, body: before }, { ifMatch: revision })
-    await refresh()
-  }
-  showNotice(t('userUpdated', { name: user.username }), changes.password ? undefined : undo)
+export async function changeUser({ id, username }: User, changes: Changes): Promise<void> {
+  const action = new Action()
+  await call({ method: 'PUT', path: '/api/users/{id}', params: { id }, body: changes }, { action })
+  announce(action, t('userUpdated', { name: username }))
   await refresh()
 }
 

@@ -1,12 +1,13 @@
 // Cluster-wide settings.
 
+import { Action } from '../api/action'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Entered } from '../api/request'
 import type { Api } from '../api/types'
+import { announce } from '../parts/announce'
 import { useData } from '../parts/useData'
 import { t } from '../ui/i18n'
-import { showNotice } from '../ui/Notice'
 
 export type SystemSettings = Api.SystemConfig
 
@@ -19,17 +20,13 @@ export const useSystemSettings = (isEnabled = true): SystemSettings | undefined 
 type Changes = Entered<Api.SystemConfigChange>
 
 /** @throws Refusal */
-export async function changeSettings(before: SystemSettings, changed: Changes): Promise<void> {
-  const names = Object.keys(changed) as (keyof SystemSettings)[]
-  if (names.length === 0) return
-  const put = async (body: Changes): Promise<void> => {
-    await call({ method: 'PUT', path: '/api/system/config', body: body as Api.SystemConfigChange })
-    await queryClient.invalidateQueries({ queryKey: settingsKey })
-  }
-  await put(changed)
-  const undo = () => put(Object.fromEntries(names.map(name => [name, before[name]])))
-  // A password change cannot be undone, because the API never returns the old one.
-  showNotice(t('settingsSaved'), 'smtp_password' in changed ? undefined : undo)
+export async function changeSettings(changed: Changes): Promise<void> {
+  if (Object.keys(changed).length === 0) return
+  const action = new Action()
+  const body = changed as Api.SystemConfigChange
+  await call({ method: 'PUT', path: '/api/system/config', body }, { action })
+  await queryClient.invalidateQueries({ queryKey: settingsKey })
+  announce(action, t('settingsSaved'))
 }
 
 /** @returns the error message, or null if the mail was sent */

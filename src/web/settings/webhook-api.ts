@@ -1,10 +1,12 @@
 // The webhooks of /api/v1, for any change, and those of /ipam, for regions, in one form; and the calls that change them.
 
+import { Action } from '../api/action'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Entered, Request } from '../api/request'
 import { useHasPermission, useReadsAll } from '../api/session'
 import type { Api } from '../api/types'
+import { announce } from '../parts/announce'
 import { useAllPages } from '../parts/useAllPages'
 import { useWholeList } from '../parts/useData'
 import { t } from '../ui/i18n'
@@ -61,7 +63,7 @@ const ofRegions = (settings: Api.Webhook): Webhook => ({
   settings,
 })
 
-/** Saves the fields that differ, and shows a notice that offers to undo them if that is possible. */
+/** Saves the fields that differ. */
 export async function changeWebhook(webhook: Webhook, wanted: Settings): Promise<void> {
   const { settings, url } = webhook
   const names = (Object.keys(wanted) as (keyof Settings)[]).filter(
@@ -69,28 +71,21 @@ export async function changeWebhook(webhook: Webhook, wanted: Settings): Promise
   )
   // The server needs the URL again for another format.
   if (names.includes('format')) names.push('url')
-  const patch = async (values: Settings): Promise<void> => {
-    if (names.length === 0) return
-    const body = Object.fromEntries(names.map(n => [n, values[n]]))
-    await call({ method: 'PATCH', path: pathOf(webhook), params: { id: webhook.id }, body })
+  const action = new Action()
+  if (names.length > 0) {
+    const body = Object.fromEntries(names.map(name => [name, wanted[name]]))
+    await call(
+      { method: 'PATCH', path: pathOf(webhook), params: { id: webhook.id }, body },
+      { action },
+    )
     await refreshWebhooks()
   }
-  await patch(wanted)
-  const undo = canUndo(webhook, names) ? () => patch(settings) : undefined
-  showNotice(t('itemSaved', { name: url }), undo)
+  announce(action, t('itemSaved', { name: url }))
 }
 
 /** The form lists events in its own order, which is no change. */
 const comparable = (value: unknown): string =>
   JSON.stringify(Array.isArray(value) ? [...value].sort() : value)
-
-/** The console never learns a webhook's secrets, so it cannot restore them. Nor can it take back resent events. */
-function canUndo(webhook: Webhook, names: readonly (keyof Settings)[]): boolean {
-  const hasSecrets = webhook.has_authorization || webhook.format === 'slack'
-  const changesUrl = names.includes('url') || names.includes('webhook_url')
-  const finalFields: readonly string[] = ['authorization', 'format', 'resend_missed']
-  return !(changesUrl && hasSecrets) && !names.some(name => finalFields.includes(name))
-}
 
 export const webhookDeletionOf = (
   webhook: Webhook,

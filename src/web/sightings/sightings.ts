@@ -1,12 +1,15 @@
 // What scans have seen, and the action for each verdict. Sightings send no events, so they are polled.
+
 import { useQuery } from '@tanstack/react-query'
-import { refresh, restore } from '../addresses/actions'
+import { refresh } from '../addresses/actions'
 import { ADDRESSES_PER_PAGE, pageOf } from '../addresses/grid/lines'
+import { Action } from '../api/action'
 import { call } from '../api/call'
 import type { Request } from '../api/request'
 import type { Api } from '../api/types'
 import { formatAddress, parseAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree/tree'
+import { announce } from '../parts/announce'
 import { liveQueryKey } from '../parts/useData'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
@@ -76,18 +79,20 @@ const notices = {
 export async function settle(
   networkId: string,
   sighting: Sighting,
-  action: keyof typeof notices,
+  choice: keyof typeof notices,
 ): Promise<void> {
-  const { ip, revision, mac_address: mac, allocation_id: id } = sighting
-  const path = `/api/v1/networks/{id}/sightings/{ip}/${action}` as const
+  const { ip, revision, mac_address: mac } = sighting
+  const path = `/api/v1/networks/{id}/sightings/{ip}/${choice}` as const
+  const action = new Action()
   try {
     await call(
       { method: 'POST', path, params: { id: networkId, ip } },
-      revision === null ? {} : { ifMatch: revision },
+      revision === null ? { action } : { action, ifMatch: revision },
     )
-    const undo =
-      action === 'release' && id ? () => restore({ id, network_id: networkId }) : undefined
-    showNotice(t(notices[action], { ip, mac: mac ?? '' }), undo)
+    const text = t(notices[choice], { ip, mac: mac ?? '' })
+    // The other choices may change only the sighting, which the history does not record.
+    if (choice === 'release') announce(action, text)
+    else showNotice(text)
   } finally {
     // A refusal means that the verdict has changed.
     await refresh(networkId)

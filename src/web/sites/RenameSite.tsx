@@ -1,15 +1,15 @@
 import { TextInput } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { undoRevision } from '../addresses/move'
+import { Action } from '../api/action'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Api } from '../api/types'
 import { noteShownWarnings } from '../api/warnings'
 import { contentsText } from '../networks/contents-text'
 import { shortList } from '../networks/short-list'
+import { announce } from '../parts/announce'
 import { FormButtons, useSubmit } from '../ui/Form'
 import { t } from '../ui/i18n'
-import { showNotice } from '../ui/Notice'
 import { currentLocation, navigate } from '../ui/route'
 import { PreviewWarnings } from '../ui/Warnings'
 import { type SiteFormProps, sitePath, spellingsText } from './sites'
@@ -22,16 +22,20 @@ export function RenameSite({ site, onClose }: SiteFormProps): ReactNode {
   const effects = preview?.name === name ? preview.effects : undefined
   const { refusal, isBusy, submit } = useSubmit(async () => {
     noteShownWarnings(effects?.warnings)
-    const answer = await call({
-      method: 'POST',
-      path: '/api/v1/sites/{name}/rename',
-      params: { name: site.slug },
-      query: effects ? {} : { dry_run: true },
-      body: { name },
-    })
+    const action = new Action()
+    const answer = await call(
+      {
+        method: 'POST',
+        path: '/api/v1/sites/{name}/rename',
+        params: { name: site.slug },
+        query: effects ? {} : { dry_run: true },
+        body: { name },
+      },
+      { action },
+    )
     if (answer.dry_run) return setPreview({ name, effects: answer })
     onClose()
-    reportRename(answer)
+    reportRename(action, answer)
   })
   return (
     <form className="new-network" onSubmit={submit}>
@@ -72,12 +76,10 @@ function RenameEffects({ effects }: { readonly effects: Api.SiteRenamed }): Reac
 }
 
 /** The page's URL contains the slug, so it follows the rename and its undo. */
-function reportRename({ from, to, revision }: Api.SiteRenamed): void {
+function reportRename(action: Action, { from, to }: Api.SiteRenamed): void {
   navigate(sitePath(to.slug), { replace: true })
   void queryClient.invalidateQueries()
-  if (revision === null) return
-  showNotice(t('siteRenamed', { from: from.name, to: to.name }), async () => {
-    await undoRevision(revision)
+  announce(action, t('siteRenamed', { from: from.name, to: to.name }), () => {
     if (currentLocation().path === sitePath(to.slug))
       navigate(sitePath(from.slug), { replace: true })
   })

@@ -8,21 +8,32 @@ import { isField } from './keys'
 type Message = {
   readonly text: string
   readonly isError?: boolean
-  readonly undo?: (() => Promise<void>) | undefined
+  readonly undo?: Undo | undefined
 }
+export type Undo = () => Promise<void>
+
 const current = makeStore<Message | null>(null)
-export const showNotice = (text: string, undo?: () => Promise<void>): void =>
-  current.set({ text, undo })
+export const showNotice = (text: string): void => current.set({ text })
 export const showError = (text: string): void => current.set({ text, isError: true })
+
+/** Shows `early` at once, and replaces it with `final` unless it has been closed or replaced by then. */
+export async function showNoticeInTwoSteps(
+  early: Message | null,
+  final: Promise<Message>,
+): Promise<void> {
+  current.set(early)
+  const message = await final
+  if (current.get() === early) current.set(message)
+}
 
 const NOTICE_DISPLAY_MS = 8_000
 /** Errors stay longer, to give time to read them. */
 const ERROR_DISPLAY_MS = 20_000
 
 function undo(): void {
-  const undoAction = current.get()?.undo
+  const work = current.get()?.undo
   current.set(null)
-  undoAction?.().catch(error => showError((error as Error).message))
+  work?.().catch(error => showError((error as Error).message))
 }
 
 /** Renders the current notice, which stays open while hovered or focused. Ctrl-Z triggers its undo. */

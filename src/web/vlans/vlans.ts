@@ -1,9 +1,11 @@
 // The rows of the page of VLANs, and the calls that change them.
+import { Action } from '../api/action'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { isAddressChange, isDnsChange, refreshWhen } from '../api/refresh-rules'
 import type { Request } from '../api/request'
 import type { Api } from '../api/types'
+import { announce } from '../parts/announce'
 import { PAGE_SIZE } from '../parts/usePagedList'
 import { poolsKey } from '../pools/pools'
 import { t } from '../ui/i18n'
@@ -59,33 +61,35 @@ type Fields = Pick<Vlan, 'name' | 'description'>
 
 /** @param value null for the next free number @throws Refusal */
 export async function takeVlan(pool: string, value: string | null, fields: Fields): Promise<void> {
-  const vlan = await call({
-    method: 'POST',
-    path: '/api/v1/number-pools/{name}/allocate',
-    params: { name: pool },
-    body: { value, ...fields },
-  })
-  showNotice(t('itemCreated', { name: titleOf(vlan) }))
+  const action = new Action()
+  const vlan = await call(
+    {
+      method: 'POST',
+      path: '/api/v1/number-pools/{name}/allocate',
+      params: { name: pool },
+      body: { value, ...fields },
+    },
+    { action },
+  )
+  announce(action, t('itemCreated', { name: titleOf(vlan) }))
   await refresh()
 }
 
 /** @throws Refusal, also if somebody else has changed it since */
 export async function changeVlan(before: Vlan, fields: Fields): Promise<void> {
-  const update = async ({ value, revision }: Vlan, { name, description }: Fields) => {
-    const body = { value, revision, name, description }
-    const changed = await call({
+  const { pool_name: name, value, revision } = before
+  const action = new Action()
+  const after = await call(
+    {
       method: 'POST',
       path: '/api/v1/number-pools/{name}/update',
-      params: { name: before.pool_name },
-      body,
-    })
-    await refresh()
-    return changed
-  }
-  const after = await update(before, fields)
-  showNotice(t('itemSaved', { name: titleOf(after) }), async () => {
-    await update(after, before)
-  })
+      params: { name },
+      body: { value, revision, ...fields },
+    },
+    { action },
+  )
+  await refresh()
+  announce(action, t('itemSaved', { name: titleOf(after) }))
 }
 
 export const vlanReleaseOf = ({

@@ -49,7 +49,7 @@ t.test('bulk editing', { skip: noBrowser }, async t => {
     t.same([await ownedBy('ann'), await ownedBy('bob')], [1, HOSTS - 1])
     t.same(await accessibilityViolations(page), [])
     await bar(page).getByRole('button', { name: 'Undo' }).click()
-    await says(page, `Changed back: ${HOSTS - 1}`)
+    await page.getByText(`Reverted ${HOSTS - 1} addresses.`).waitFor()
     t.equal(await ownedBy('ann'), HOSTS)
   })
 
@@ -130,7 +130,7 @@ t.test('bulk editing', { skip: noBrowser }, async t => {
     await page.getByText('104 updated.').waitFor()
     t.same([await labelsOf(0), await labelsOf(-1)], [',,,', 'berlin,,voice,reserved'])
     await button(page, 'Undo').click()
-    await page.getByText('Changed back: 104').waitFor()
+    await page.getByText('Reverted 104 networks.').waitFor()
     t.equal(await labelsOf(-1), 'old-town,acme,voice,')
   })
 

@@ -1,11 +1,14 @@
 // A network's ranges: named parts of it that hand out addresses of their own.
+
 import { useMemo } from 'react'
+import { Action } from '../../api/action'
 import { call } from '../../api/call'
 import type { Request } from '../../api/request'
 import type { Allocation, Api } from '../../api/types'
 import { useScope } from '../../dhcp/scope'
 import { formatAddress, parseAddress } from '../../networks/cidr'
 import type { Network } from '../../networks/tree/tree'
+import { announce } from '../../parts/announce'
 import { useData } from '../../parts/useData'
 import { formatCount, t } from '../../ui/i18n'
 import { showNotice } from '../../ui/Notice'
@@ -68,23 +71,31 @@ export async function createRange(
   networkId: string,
   fields: Omit<Api.NewRange, 'network_id'>,
 ): Promise<void> {
-  const range = await call({
-    method: 'POST',
-    path: '/api/v1/ranges',
-    body: { network_id: networkId, ...fields },
-  })
-  showNotice(t('itemCreated', { name: nameOfRange(range) }), () => deleteRange(range))
+  const action = new Action()
+  const range = await call(
+    {
+      method: 'POST',
+      path: '/api/v1/ranges',
+      body: { network_id: networkId, ...fields },
+    },
+    { action },
+  )
+  announce(action, t('itemCreated', { name: nameOfRange(range) }))
   await refresh(networkId)
 }
 
 export async function updateRange({ id }: Api.Range, changed: Api.RangePatch): Promise<void> {
-  const range = await call({
-    method: 'PATCH',
-    path: '/api/v1/ranges/{id}',
-    params: { id },
-    body: changed,
-  })
-  showNotice(t('itemSaved', { name: nameOfRange(range) }))
+  const action = new Action()
+  const range = await call(
+    {
+      method: 'PATCH',
+      path: '/api/v1/ranges/{id}',
+      params: { id },
+      body: changed,
+    },
+    { action },
+  )
+  announce(action, t('itemSaved', { name: nameOfRange(range) }))
   await refresh(range.network_id)
 }
 

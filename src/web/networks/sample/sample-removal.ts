@@ -1,4 +1,5 @@
 // Finds what is left of the sample data, and the user's own data that depends on it.
+import { Action } from '../../api/action'
 import { call } from '../../api/call'
 import { queryClient } from '../../api/client'
 import type { Api } from '../../api/types'
@@ -24,7 +25,7 @@ export type Obstacle = { readonly name: string; readonly to: string }
 export type Removal = {
   readonly obstacles: Obstacle[]
   /** The requests that remove the sample, in this order. */
-  readonly deletions: (() => Promise<unknown>)[]
+  readonly deletions: ((action: Action) => Promise<unknown>)[]
 }
 
 const readAllocations = (networkId: string): Promise<Api.Allocation[]> =>
@@ -65,19 +66,24 @@ async function addZone({ obstacles, deletions }: Removal): Promise<void> {
       each => fullNameOf(each.name) === name && each.type === type && each.data === data,
     )
     if (!isSample) obstacles.push(obstacle(to, name, type, data))
-    deletions.push(() =>
-      call({
-        method: 'DELETE',
-        path: '/api/v1/zones/{name}/records/{id}',
-        params: { ...params, id },
-      }),
+    deletions.push(action =>
+      call(
+        {
+          method: 'DELETE',
+          path: '/api/v1/zones/{name}/records/{id}',
+          params: { ...params, id },
+        },
+        { action },
+      ),
     )
   }
   for (const key of await readWholeList({ path: '/api/v1/zones/{name}/keys', params }))
     obstacles.push(obstacle(to, `${zone.name}:`, 'TSIG', key.name))
   for (const cidr of zone.networks.filter(each => !BLOCKS.some(block => block === each)))
     obstacles.push(obstacle(to, `${zone.name}:`, cidr))
-  deletions.push(() => call({ method: 'DELETE', path: '/api/v1/zones/{name}', params }))
+  deletions.push(action =>
+    call({ method: 'DELETE', path: '/api/v1/zones/{name}', params }, { action }),
+  )
 }
 
 async function addVlanPool(
@@ -98,8 +104,8 @@ async function addVlanPool(
         obstacles.push(obstacle(`networks/${id}`, cidr, `(VLAN ${vlan.value})`))
   }
   const query = { with_contents: true }
-  deletions.push(() =>
-    call({ method: 'DELETE', path: '/api/v1/number-pools/{name}', params, query }),
+  deletions.push(action =>
+    call({ method: 'DELETE', path: '/api/v1/number-pools/{name}', params, query }, { action }),
   )
 }
 
@@ -111,7 +117,9 @@ async function addLinkPool({ obstacles, deletions }: Removal): Promise<void> {
     if (description !== MARK)
       obstacles.push(obstacle(`networks/${links.id}?a=${ip}`, cidr ?? ip, hostname ?? description))
   const params = { name: LINK_POOL.name }
-  deletions.push(() => call({ method: 'DELETE', path: '/api/v1/ip-pools/{name}', params }))
+  deletions.push(action =>
+    call({ method: 'DELETE', path: '/api/v1/ip-pools/{name}', params }, { action }),
+  )
 }
 
 async function addNetwork(
@@ -127,7 +135,9 @@ async function addNetwork(
     const scope = await call({ method: 'GET', path: '/api/v1/networks/{id}/dhcp', params })
     // A scope that somebody has enabled may be serving real clients.
     if (scope.enabled || !sample?.scopeDnsServer) obstacles.push(obstacle(to, 'DHCP', cidr))
-    deletions.push(() => call({ method: 'DELETE', path: '/api/v1/networks/{id}/dhcp', params }))
+    deletions.push(action =>
+      call({ method: 'DELETE', path: '/api/v1/networks/{id}/dhcp', params }, { action }),
+    )
   }
   const steps: Step[] = []
   for (const host of await readAllocations(id)) {
@@ -140,23 +150,29 @@ async function addNetwork(
       obstacles.push(obstacle(to, `${range.first} – ${range.last}`, range.name))
     steps.push({ delete_range: { id: range.id } })
   }
-  deletions.push(() => applyInBatches(steps))
+  deletions.push(action => applyInBatches(action, steps))
   for (const reservation of reservations.filter(({ network_id }) => network_id === id)) {
     const { ip, reason } = reservation
     if (reason !== RESERVATION_REASON || !sample?.reserved?.includes(ip))
       obstacles.push(obstacle(`${to}?a=${ip}`, reservation.cidr ?? ip, reason))
-    deletions.push(() =>
-      call({ method: 'DELETE', path: '/api/v1/reservations/{id}', params: { id: reservation.id } }),
+    deletions.push(action =>
+      call(
+        { method: 'DELETE', path: '/api/v1/reservations/{id}', params: { id: reservation.id } },
+        { action },
+      ),
     )
   }
   // This ends its holds and leaves nested networks. It is refused if an address was added since the plan was made.
-  deletions.push(() => call({ method: 'DELETE', path: '/api/v1/networks/{id}', params }))
+  deletions.push(action =>
+    call({ method: 'DELETE', path: '/api/v1/networks/{id}', params }, { action }),
+  )
 }
 
 /** @param removal a plan without obstacles. After a failure, a new plan finds what is left. */
 export async function removeSample({ deletions }: Removal): Promise<void> {
+  const action = new Action()
   try {
-    for (const deletion of deletions) await deletion()
+    for (const deletion of deletions) await deletion(action)
   } finally {
     await queryClient.invalidateQueries()
   }
