@@ -1,193 +1,170 @@
-// What a user did, as Overview and History say it after the user's name.
+// Translates the title that the node gives an action. Overview and History show the result after the user's name.
+import type { ActionTitle, TitleCode, TitleFields } from '../../lib/action-titles.js'
 import { holderText, levelNames, scopeText } from '../access/grants'
-import { type TextKey, t } from '../ui/i18n'
-import { clusterWordsOf } from './cluster-words'
-import {
-  actionLabelOf,
-  aliasOf,
-  asText,
-  countOf,
-  type Entry,
-  type EntryGroup,
-  isOwnSignIn,
-  isReshaping,
-  isReverseZone,
-  kindOf,
-  nameOf,
-  renamesSite,
-  renumberingOf,
-  type Values,
-} from './entry'
-import { type LookUp, scopeTypeOf } from './useNames'
+import { formatLeaseTime } from '../dhcp/scope'
+import { formatTimeOrDay, type TextKey, t } from '../ui/i18n'
+import { kindTexts, verbTexts } from './vocabulary'
 
-/** In reading order: "allocated", "VLAN", "20", "Cameras", "in pool campus". All but the verb may be empty. */
-export type Words = {
+/** The parts of a sentence in reading order: "allocated", "VLAN", "20", "Cameras", "in pool campus". */
+export type Sentence = {
   readonly verb: string
-  readonly kind: string
-  readonly name: string
-  readonly alias: string
-  readonly rest: string
-}
-/** `moreCount`: the group's changes that the words do not cover. */
-export type Sentence = Words & { readonly moreCount: number }
-
-const NAMES_MAX = 4
-
-const numberKinds: { readonly [kind: string]: TextKey } = {
-  vlan: 'vlan',
-  asn: 'kindAsNumber',
-  rt: 'kindRouteTarget',
-  rd: 'kindRouteDistinguisher',
+  readonly kind?: string
+  readonly name?: string | undefined
+  readonly alias?: string | undefined
+  readonly rest?: string | undefined
+  /** The number of further changes, which the other parts do not cover. */
+  readonly moreCount?: number | undefined
 }
 
-export function sentenceOf(group: EntryGroup, lookUp: LookUp): Sentence {
-  const { first } = group
+type FieldsOf<Code extends TitleCode> = Extract<ActionTitle, { readonly code: Code }>['fields']
+type Wording<Code extends TitleCode> = (fields: FieldsOf<Code>, undone?: ActionTitle) => Sentence
+
+const UNIT_SECONDS = [86_400, 3600, 60]
+
+const wordings: { readonly [Code in TitleCode]: Wording<Code> } = {
+  object: deed,
+  objects: fields => ({ verb: t(verbTexts[fields.verb]), name: countText(fields) }),
+  number: fields => ({ ...deed(fields), rest: t('saidInPool', { name: fields.pool }) }),
+  'host-moved': ({ subject, from, to }) => ({
+    verb: t('didMove'),
+    ...(subject ? { name: subject } : { kind: t('kindAddress') }),
+    rest: t('saidFromTo', { from, to }),
+  }),
+  'moved-to-network': fields => ({
+    ...deed({ ...fields, verb: 'moved' }),
+    rest: t('saidTo', { name: fields.to }),
+  }),
+  'moved-to-vrf': ({ subject, to }) =>
+    ofNetwork('didMove', subject, t('saidTo', { name: `${t('vrf')} ${to}` })),
+  resized: ({ subject, to }) => ofNetwork('didResize', subject, t('saidResizedTo', { name: to })),
+  split: fields =>
+    ofNetwork('didSplit', fields.subject, t('saidInto', { name: partsText(fields) })),
+  merged: fields =>
+    ofNetwork('didMerge', partsText(fields), t('saidInto', { name: fields.subject })),
+  dissolved: ({ subject, to }) =>
+    ofNetwork('didDelete', subject, t('saidContentsTo', { name: to })),
+  'site-renamed': ({ subject, to }) => ({
+    verb: t('didRename'),
+    kind: t('kindSite'),
+    name: subject,
+    rest: t('saidRenamedTo', { name: to }),
+  }),
+  'zone-with-reverse': ({ subject, count }) => ({
+    ...deed({ verb: 'created', kind: 'zone', subject }),
+    rest: t('saidReverseZones', { n: count }),
+  }),
+  'source-adopted': fields => ({ ...deed({ ...fields, verb: 'edited' }), rest: t('saidAdopted') }),
+  'source-missing': fields => ({ ...deed({ ...fields, verb: 'edited' }), rest: t('saidMissing') }),
+  'source-listed': fields => ({ ...deed({ ...fields, verb: 'edited' }), rest: t('saidListed') }),
+
+  import: ({ subject = t('saidAFile'), count }) => ({
+    verb: t('didImport'),
+    name: subject,
+    rest: rowsText(count),
+  }),
+  'import-undo': ({ subject = t('saidAFile') }) => ({ verb: t('didUndoImport'), name: subject }),
+  'source-run': ({ subject, count }) => ({
+    verb: t('didRun'),
+    kind: t('kindSource'),
+    name: subject,
+    rest: rowsText(count),
+  }),
+  'source-run-undo': ({ subject }) => ({
+    verb: t('didUndoRun'),
+    kind: t('kindSource'),
+    name: subject,
+  }),
+  copy: fields => ofCopy('didCopy', fields),
+  'copy-undo': fields => ofCopy('didUndoCopy', fields),
+  undo: (_, undone) =>
+    undone
+      ? { verb: t('didUndo'), rest: t('saidQuoted', { text: textOf(sentenceOf(undone)) }) }
+      : { verb: t('didUndoAction') },
+
+  'grant-given': fields => ofGrant('didGrant', fields),
+  'grant-revoked': fields => ofGrant('didRevokeGrant', fields),
+  'signed-in': () => ({ verb: t('didSignIn') }),
+  'sign-in-failed': () => ({ verb: t('didFailSignIn') }),
+  'signing-key-rotated': () => ({ verb: t('didRotateKey'), kind: t('kindCluster') }),
+
+  'non-voter-added': fields => ({
+    ...deed({ ...fields, verb: 'added', kind: 'node' }),
+    rest: t('saidAsNonVoter'),
+  }),
+  invitation: fields => ({ ...deed({ ...fields, kind: 'invitation' }), rest: purposeText(fields) }),
+  'data-confirmed': () => ({ verb: t('didConfirmData') }),
+  'effects-on': () => ({ verb: t('didStartJobs') }),
+  'effects-off': () => ({ verb: t('didStopJobs') }),
+  'work-set-aside': ({ subject }) => ({ verb: t('didSetAside', { name: subject }) }),
+  'history-pruned': () => ({ verb: t('didPrune'), kind: t('kindCluster') }),
+  'clock-set': ({ from, to }) => ({
+    verb: t('didSetClock'),
+    kind: t('kindCluster'),
+    rest: t('saidFromTo', { from: formatTimeOrDay(from), to: formatTimeOrDay(to) }),
+  }),
+  'downtime-noted': fields => ofDowntime('didNoteDowntime', fields),
+  'downtime-extended': fields => ofDowntime('didExtendLeases', fields),
+  'downtime-expired': fields => ofDowntime('didLetExpire', fields),
+}
+
+export function sentenceOf({ code, fields, undone }: ActionTitle): Sentence {
+  const wording = wordings[code] as Wording<TitleCode>
+  return { ...wording(fields, undone), moreCount: fields.more_count }
+}
+
+/** Returns the sentence as plain text. */
+export function textOf({ verb, kind, name, alias, rest, moreCount }: Sentence): string {
+  const more = moreCount && t('andMore', { n: moreCount })
+  return [verb, kind, name, alias, rest, more].filter(Boolean).join(' ')
+}
+
+function deed({ verb, kind, subject, alias }: FieldsOf<'object'>): Sentence {
+  const name = subject ?? (kind === 'scope' ? t('dhcpAllNetworks') : undefined)
+  return { verb: t(verbTexts[verb]), kind: t(kindTexts[kind].one), name, alias }
+}
+
+function countText({ kind, count, count_is_minimum: isMinimum }: FieldsOf<'objects'>): string {
+  const { one, counted } = kindTexts[kind]
+  const n = isMinimum ? `${count}+` : count
+  return counted ? t(counted, { n }) : t('countOfKind', { kind: t(one), n })
+}
+
+function ofNetwork(verb: TextKey, name: string, rest: string): Sentence {
+  return { verb: t(verb), kind: t('kindNetwork'), name, rest }
+}
+
+function partsText({ networks, count }: FieldsOf<'split'>): string {
+  const n = count - networks.length
+  return n > 0 ? `${networks.join(', ')} ${t('andMore', { n })}` : networks.join(', ')
+}
+
+function rowsText(n: number | undefined): string | undefined {
+  return n === undefined ? undefined : t('saidRows', { n })
+}
+
+function ofCopy(verb: TextKey, { from, to, site }: FieldsOf<'copy'>): Sentence {
+  const rest = site ? t('saidToSite', { name: to, site }) : t('saidTo', { name: to })
+  return { verb: t(verb), name: from, rest }
+}
+
+function ofGrant(verb: TextKey, fields: FieldsOf<'grant-given'>): Sentence {
+  const level = t(levelNames[fields.level as keyof typeof levelNames])
+  const terms = fields as Partial<TitleFields>
   return {
-    verb: actionLabelOf(group),
-    kind: kindOf(first),
-    name: nameOf(first),
-    rest: '',
-    alias: aliasOf(first),
-    ...ownWordsOf(group, lookUp),
-    moreCount: moreCountOf(group),
+    verb: t(verb),
+    name: holderText(terms),
+    rest: t('saidGrant', { level, scope: scopeText(terms) }),
   }
 }
 
-function ownWordsOf(group: EntryGroup, lookUp: LookUp): Partial<Words> {
-  const { first } = group
-  const values = first.new_values ?? first.old_values ?? {}
-  if (first.site !== undefined) {
-    const verb = t(first.action === 'DELETE' ? 'didDelete' : 'didRestore')
-    return { verb, kind: t('kindSite'), name: first.site, alias: '' }
-  }
-  const renumbering = renumberingOf(first, group.entries)
-  if (renumbering) {
-    const name = asText(values.hostname)
-    const kind = name ? '' : t('kindAddress')
-    return { verb: t('didMove'), kind, name, rest: t('saidFromTo', renumbering), alias: '' }
-  }
-  if (isOwnSignIn(first)) return { kind: '', name: '', alias: '' }
-  if (first.action === 'MOVE') {
-    const name = asText(lookUp('subnet', values.subnet_id)?.network)
-    return { rest: name && t('saidTo', { name }) }
-  }
-  const sourceChange = sourceChangeOf(first)
-  if (sourceChange) return { rest: t(sourceChange) }
-  switch (first.entity_type) {
-    case 'cluster':
-      return clusterWordsOf(first)
-    case 'subnet':
-      return isReshaping(first) ? reshapingWordsOf(group, lookUp) : networkWordsOf(group)
-    case 'grant':
-      return values.scope_kind ? grantWordsOf(first, values, lookUp) : {}
-    case 'number':
-      return {
-        kind: t(numberKinds[asText(lookUp('number_pool', values.pool_id)?.kind)] ?? 'kindNumber'),
-        rest: t('saidInPool', { name: asText(values.pool_name) }),
-        alias: asText(values.name) || asText(values.assigned_to),
-      }
-    case 'zone': {
-      const n = group.entries.filter(entry => comesWith(first, entry)).length
-      return n > 0 ? { rest: t('saidReverseZones', { n }) } : {}
-    }
-    default:
-      return {}
-  }
+function purposeText(fields: FieldsOf<'invitation'>): string | undefined {
+  if (fields.node !== undefined) return t('saidForNode', { node: String(fields.node) })
+  if (fields.replaces !== undefined) return t('saidToReplace', { node: String(fields.replaces) })
+  return fields.is_non_voting ? t('saidForNonVoter') : undefined
 }
 
-/** The text for an edit by which an import source adopts an entry, or sets or clears its missing mark. */
-function sourceChangeOf({ action, old_values: before, new_values: after }: Entry): TextKey | null {
-  if (action !== 'UPDATE' || !before || !after?.source_id) return null
-  if (before.source_id !== after.source_id) return 'saidAdopted'
-  if (Boolean(before.missing_since) === Boolean(after.missing_since)) return null
-  return after.missing_since ? 'saidMissing' : 'saidListed'
-}
-
-function networkWordsOf({ first, entries }: EntryGroup): Partial<Words> {
-  const { old_values: before, new_values: after } = first
-  if (!after) {
-    const moved = entries.find(
-      each => each.action === 'MOVE' && each.old_values?.subnet_id === first.entity_id,
-    )
-    const parentId = moved?.new_values?.subnet_id
-    const parent = entries.find(
-      each => each.entity_type === 'subnet' && each.entity_id === parentId,
-    )
-    return parent ? { rest: t('saidContentsTo', { name: nameOf(parent) }) } : {}
-  }
-  // A pool is stored as a part of its network.
-  if (!before || Boolean(before.pool_name) === Boolean(after.pool_name)) return {}
-  return {
-    verb: t(after.pool_name ? 'didCreate' : 'didDelete'),
-    kind: t('kindPool'),
-    name: asText(after.pool_name ?? before.pool_name),
-    alias: asText(after.network),
-  }
-}
-
-function reshapingWordsOf({ first, entries }: EntryGroup, lookUp: LookUp): Partial<Words> {
-  const { old_values: before, new_values: after } = first
-  const networks = (action: Entry['action']): Entry[] =>
-    entries.filter(each => each.entity_type === 'subnet' && each.action === action)
-  const [merged, parts, cidr] = [networks('DELETE'), networks('CREATE'), asText(after?.network)]
-  if (merged.length + parts.length > 0)
-    return {
-      name: listed(nameOf(first), merged),
-      rest: t('saidInto', { name: listed(cidr, parts) }),
-    }
-  if (before?.vrf_id === after?.vrf_id) return { rest: t('saidResizedTo', { name: cidr }) }
-  const vrf = asText(lookUp('vrf', after?.vrf_id)?.name)
-  return { rest: vrf && t('saidTo', { name: `${t('vrf')} ${vrf}` }) }
-}
-
-function listed(name: string, others: readonly Entry[]): string {
-  const shown = [name, ...others.map(nameOf)].slice(0, NAMES_MAX).join(', ')
-  const n = 1 + countOf(others) - NAMES_MAX
-  return n > 0 ? `${shown} ${t('andMore', { n })}` : shown
-}
-
-function grantWordsOf({ action }: Entry, values: Values, lookUp: LookUp): Partial<Words> {
-  const named = (...[type, id]: Parameters<LookUp>): string => {
-    const found = lookUp(type, id)
-    return asText(found?.username ?? found?.name) || `#${id}`
-  }
-  const { user_id: userId, team_id: teamId, scope_id: scopeId, scope_kind: kind } = values
-  const place = named(scopeTypeOf(values), scopeId)
-  const cidr = asText(values.scope_cidr)
-  const scope = scopeText(
-    cidr ? { vrf: place, cidr } : { [kind === 'number-pool' ? 'pool' : asText(kind)]: place },
-  )
-  const level = t(levelNames[values.level as keyof typeof levelNames])
-  return {
-    verb: t(action === 'CREATE' ? 'didGrant' : 'didRevokeGrant'),
-    kind: '',
-    name: holderText(teamId ? { team: named('team', teamId) } : { user: named('user', userId) }),
-    rest: t('saidGrant', { level, scope }),
-  }
-}
-
-/** Whether the entry only follows from the one that its group is named after. */
-function comesWith(first: Entry, entry: Entry): boolean {
-  if (first.entity_type === 'zone')
-    return first.action === 'CREATE' && !isReverseZone(first) && isReverseZone(entry)
-  if (renamesSite(first) || first.site !== undefined) return true
-  if (isReshaping(first)) return !isReshaping(entry)
-  if (first.entity_type === 'cluster') return first.action === 'CREATE'
-  if (first.entity_type !== 'subnet') return false
-  if (entry.entity_type !== 'subnet') return entry.action === 'MOVE'
-  // Creating or deleting a network also updates its pool or its parent.
-  return first.action !== 'UPDATE' && entry.action === 'UPDATE'
-}
-
-function moreCountOf({ first, entries }: EntryGroup): number {
-  const counted = entries.filter(entry => entry === first || !comesWith(first, entry))
-  // The two halves of a renumbering count once.
-  const listedCount = new Set(
-    counted.map(entry => JSON.stringify(renumberingOf(entry, entries) ?? entry.id)),
-  ).size
-  const omittedCount = counted.reduce((sum, entry) => {
-    const isHalf = renumberingOf(entry, entries) !== null
-    return comesWith(first, entry) ? sum : sum + (entry.omitted ?? 0) / (isHalf ? 2 : 1)
-  }, 0)
-  return listedCount + Math.ceil(omittedCount) - 1
+/** The downtime is rounded to the largest unit that fits into it twice. */
+function ofDowntime(verb: TextKey, { seconds }: FieldsOf<'downtime-noted'>): Sentence {
+  const unit = UNIT_SECONDS.find(length => seconds >= 2 * length) ?? 1
+  return { verb: t(verb, { time: formatLeaseTime(Math.round(seconds / unit) * unit) }) }
 }
