@@ -14,7 +14,7 @@ import { SelectField } from '../parts/Form'
 import { t } from '../ui/i18n'
 import { navigate } from '../ui/route'
 import { type Entry, kinds } from './entry'
-import type { AuditQuery } from './useChanges'
+import type { ActionQuery } from './useActions'
 import { useUserHas } from './useUserHas'
 
 /** Maps the page's URL parameters to API parameters. */
@@ -25,10 +25,10 @@ const apiParams = {
   to: 'end_date',
   network: 'network',
   vrf: 'vrf',
-} as const satisfies Record<string, keyof AuditQuery>
+} as const satisfies Record<string, keyof ActionQuery>
 
-/** @returns the query for the audit log API */
-export function auditQueryOf(query: URLSearchParams): AuditQuery {
+/** @returns the query for the list of actions */
+export function actionQueryOf(query: URLSearchParams): ActionQuery {
   const given = Object.entries(apiParams).map(([name, field]) => [field, query.get(name) ?? ''])
   return withoutEmpty(Object.fromEntries(given))
 }

@@ -8,13 +8,11 @@ type Props = {
   readonly sentence: Sentence
   /** The page that the name links to. */
   readonly path?: string | undefined
-  /** Whether there may be more changes than were counted. */
-  readonly isCut?: boolean
 }
 
 /** Shows a sentence of history. */
-export function Said({ sentence, path, isCut }: Props): ReactNode {
-  const { verb, kind, name, rest, alias, moreCount } = sentence
+export function Said({ sentence, path }: Props): ReactNode {
+  const { verb, kind, name = '', rest, alias, moreCount = 0 } = sentence
   return (
     <>
       {verb} {kind && <span className="quiet">{kind} </span>}
@@ -24,7 +22,7 @@ export function Said({ sentence, path, isCut }: Props): ReactNode {
       {alias && <span className="quiet"> {alias}</span>}
       {rest && ` ${rest}`}
       {moreCount > 0 && (
-        <span className="quiet"> {t('andMore', { n: isCut ? `${moreCount}+` : moreCount })}</span>
+        <span className="quiet"> {t('andMore', { n: moreCount })}</span>
       )}
     </>
   )

@@ -1,99 +1,38 @@
-// Loads the audit log. Appends older entries on scroll and prepends new ones live, but never shifts rows while the user
-// is reading.
-
-import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query'
-import { useEffect, useState } from 'react'
+// Reads the changes of one action page by page. No filter applies, because an undo reverses all of them.
+import { keepPreviousData, useInfiniteQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
-import type { Query } from '../api/request'
-import type { Api } from '../api/types'
-import { type EntryGroup, groupEntries, revisionsOf } from './entry'
-import { hasOlder, newestOptions } from './newest'
+import type { Entry } from './entry'
+import type { Action } from './useActions'
 import { useUserHas } from './useUserHas'
 
-export type AuditQuery = Query<'GET', '/api/v1/changes'>
-export type AuditSource = {
-  readonly path: '/api/audit-logs' | '/api/v1/changes'
-  readonly filter: AuditQuery
-}
-type Page = Api.OfficeAuditLog
+const PAGE_SIZE = 50
 
-/** In revisions. */
-const OLDER_PAGE_SIZE = 100
-const NEWEST_PAGE_SIZE = 50
-/** A page that adds fewer rows than this consists of bulk changes. */
-const ROWS_PER_PAGE_MIN = 10
-
-export type Changes = {
-  readonly source: AuditSource
-  /** undefined while loading. */
-  readonly groups: readonly EntryGroup[] | undefined
-  /** Number of new revisions withheld from `groups` while the user is reading. */
-  readonly withheldCount: number
-  readonly showWithheld: () => void
-  /** Loads older entries; undefined if there are none or they are already loading. */
+type Changes = {
+  /** The changes, newest first. The action's main change stands in until the first page has been read. */
+  readonly changes: readonly Entry[]
+  /** Loads the next page; undefined if there is none. */
   readonly loadMore: (() => void) | undefined
-  readonly hasMore: boolean
-  /** Whether the last page added so few rows that filling the screen could take thousands of entries. */
-  readonly endsInBulk: boolean
 }
 
-function readOlder(
-  { path, filter }: AuditSource,
-  beforeRevision: number | undefined,
-  signal: AbortSignal,
-): Promise<Page> {
-  const paging = {
-    group_by: 'revision',
-    before_revision: beforeRevision,
-    size: OLDER_PAGE_SIZE,
-  } as const
-  return call({ method: 'GET', path, query: { ...filter, ...paging } }, { signal })
-}
-
-/** @param isReading whether the user is reading, in which case new entries are withheld */
-export function useChanges(filter: AuditQuery, isReading: boolean): Changes {
-  // Only managers and admins may read the whole log, with sign-ins, settings and where requests came from.
+export function useChanges(action: Action): Changes {
+  // Only managers and admins may read the whole log, which includes sign-ins and settings.
   const path = useUserHas('update') ? '/api/audit-logs' : '/api/v1/changes'
-  const source: AuditSource = { path, filter }
-  const older = useInfiniteQuery({
-    queryKey: ['audit', path, filter],
-    queryFn: ({ pageParam, signal }) => readOlder(source, pageParam, signal),
-    initialPageParam: undefined as number | undefined,
-    getNextPageParam: last => (hasOlder(last) ? last.data.at(-1)?.revision : undefined),
+  const { data, hasNextPage, fetchNextPage } = useInfiniteQuery({
+    // The count is in the key, so that the changes are read again when the action grows.
+    queryKey: ['changes of action', path, action.revision, action.change_count],
+    queryFn: ({ pageParam: page, signal }) => {
+      const query = { action_of: action.revision, page, size: PAGE_SIZE }
+      return call({ method: 'GET', path, query }, { signal })
+    },
+    initialPageParam: 1,
+    getNextPageParam: ({ pagination: { page, pages } }) => (page < pages ? page + 1 : undefined),
     placeholderData: keepPreviousData,
+    enabled: action.change_count > 1,
   })
-  // The change feed invalidates this query on every change.
-  const newest = useQuery(newestOptions(path, { ...filter, size: NEWEST_PAGE_SIZE }))
-  const loaded = older.data?.pages.flatMap(({ data }) => data)
-  const newestLoadedId = loaded?.[0]?.id ?? 0
-  const fresh = (older.isPlaceholderData ? [] : (newest.data?.data ?? [])).filter(
-    ({ id }) => id > newestLoadedId,
-  )
-  const [shownUpToId, setShownUpToId] = useState(0)
-  const latestId = fresh[0]?.id ?? newestLoadedId
-  useEffect(() => {
-    if (!isReading) setShownUpToId(latestId)
-  }, [isReading, latestId])
-  const { refetch } = older
-  // If the whole newest page is new, entries may be missing between it and the loaded ones.
-  const hasGap =
-    newest.data !== undefined &&
-    hasOlder(newest.data) &&
-    fresh.length === newest.data.data.length &&
-    loaded !== undefined
-  useEffect(() => {
-    if (hasGap) void refetch()
-  }, [hasGap, refetch])
-  const shown = fresh.filter(({ id }) => id <= shownUpToId)
-  const lastPage = older.data?.pages.slice(1).at(-1)
+  const listed = data?.pages.flatMap(page => page.data) ?? [action.main_change]
   return {
-    source,
-    hasMore: older.hasNextPage,
-    endsInBulk: lastPage !== undefined && groupEntries(lastPage.data).length < ROWS_PER_PAGE_MIN,
-    groups: loaded && groupEntries([...shown, ...loaded]),
-    withheldCount: revisionsOf(fresh).length - revisionsOf(shown).length,
-    showWithheld: () => setShownUpToId(latestId),
-    loadMore:
-      older.hasNextPage && !older.isFetchingNextPage ? () => void older.fetchNextPage() : undefined,
+    // The pages of a growing action overlap.
+    changes: [...new Map(listed.map(change => [change.id, change])).values()],
+    loadMore: hasNextPage ? () => void fetchNextPage() : undefined,
   }
 }

@@ -1,51 +1,41 @@
-import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import { type Entry, type EntryGroup, groupEntries, pathOf } from '../history/entry'
-import { hasOlder, newestOptions } from '../history/newest'
+import { pathOf } from '../history/entry'
 import { Said } from '../history/Said'
-import { type Sentence, sentenceOf } from '../history/sentence'
-import { type LookUp, useNames } from '../history/useNames'
+import { namesOneObject, sentenceOfAction } from '../history/sentence'
+import { type Action, useActions } from '../history/useActions'
 import { exactTime, formatTimeOrDay, isToday, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 
-const REVISIONS_MAX = 200
 const LINES_MAX = 20
 
-/** Today's changes, or the most recent ones if there were none today. */
+/** Today's actions, or the most recent ones if there were none today. Sign-ins change nothing, and are left out. */
 export function RecentChanges(): ReactNode {
-  const page = useQuery(newestOptions('/api/v1/changes', { size: REVISIONS_MAX })).data
-  const changes = page?.data ?? []
-  const today = changes.filter(({ created_at: time }) => isToday(time))
+  const { actions = [], hasMore } = useActions({})
+  const changes = actions.filter(action => !isSignIn(action))
+  const today = changes.filter(({ timestamp }) => isToday(timestamp))
   const shown = today.length > 0 ? today : changes
-  const groups = groupEntries(shown)
-  const lines = linesOf(groups, useNames(groups))
-  const isCut = page !== undefined && hasOlder(page) && shown.length === changes.length
-  if (lines.length === 0) return null
+  const isCut = shown.length > LINES_MAX || (hasMore && shown.length === changes.length)
+  if (shown.length === 0) return null
   return (
     <section>
       <h2>{t(today.length > 0 ? 'today' : 'latestChanges')}</h2>
       <ul>
-        {lines.slice(0, LINES_MAX).map(({ entry, sentence }, index) => (
-          <li key={entry.id}>
+        {shown.slice(0, LINES_MAX).map(action => (
+          <li key={action.revision}>
             <time
               className="num quiet"
-              dateTime={entry.created_at}
-              title={exactTime(entry.created_at)}
+              dateTime={action.timestamp}
+              title={exactTime(action.timestamp)}
             >
-              {formatTimeOrDay(entry.created_at)}
+              {formatTimeOrDay(action.timestamp)}
             </time>
             <span>
-              <b>{entry.user_name}</b>{' '}
-              <Said
-                sentence={sentence}
-                path={pathOf(entry)}
-                isCut={isCut && index === lines.length - 1}
-              />
+              <b>{action.user}</b> <Said sentence={sentenceOfAction(action)} path={pageOf(action)} />
             </span>
           </li>
         ))}
       </ul>
-      {(lines.length > LINES_MAX || isCut) && (
+      {isCut && (
         <p className="way">
           <Link to="history">{t('moreInHistory')}</Link>
         </p>
@@ -54,20 +44,12 @@ export function RecentChanges(): ReactNode {
   )
 }
 
-type Line = { readonly entry: Entry; sentence: Sentence }
+function isSignIn({ title }: Action): boolean {
+  return title.code === 'signed-in' || title.code === 'sign-in-failed'
+}
 
-/** Consecutive groups in which one user did the same to the same kind of thing share the newest one's line. */
-function linesOf(groups: readonly EntryGroup[], lookUp: LookUp): Line[] {
-  const deedOf = ({ entry, sentence }: Line): string =>
-    [entry.user_name, sentence.verb, sentence.kind].join('\n')
-  const lines: Line[] = []
-  for (const group of groups) {
-    const line = { entry: group.first, sentence: sentenceOf(group, lookUp) }
-    const last = lines.at(-1)
-    if (last && deedOf(last) === deedOf(line)) {
-      const moreCount = last.sentence.moreCount + 1 + line.sentence.moreCount
-      last.sentence = { ...last.sentence, moreCount }
-    } else lines.push(line)
-  }
-  return lines
+/** The title of several objects, or of an import that the user may not open, leads to the action in History. */
+function pageOf(action: Action): string | undefined {
+  if (action.import_id) return `import/${action.import_id}`
+  return namesOneObject(action.title) ? pathOf(action.main_change) : `history?entry=${action.revision}`
 }

@@ -38,8 +38,8 @@ export function UndoDialog(): ReactNode {
                 <li key={`${subject} ${reason}`}>
                   <b>
                     <Unbroken>{subject}</Unbroken>
-                  </b>{' '}
-                  <Unbroken>{reason}</Unbroken>
+                  </b>
+                  : <Unbroken>{reason}</Unbroken>
                 </li>
               ))}
             </ul>

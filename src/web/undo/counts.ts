@@ -1,11 +1,11 @@
 // Words what an undo would do or has done, from the counts that the node gives for each kind of object.
+import type { Api } from '../api/types'
 import { type TextKey, t } from '../ui/i18n'
 
 const effects = ['released', 'deleted', 'restored', 'reverted'] as const
 type Effect = (typeof effects)[number]
 
-type CountsByKind = { readonly [kind: string]: number | undefined }
-export type Counts = { readonly [effect in Effect]: CountsByKind }
+export type Counts = Api.ActionUndone['counts']
 
 const effectTexts = {
   released: { planned: 'undoReleases', done: 'undoReleased' },
@@ -26,12 +26,13 @@ const kindTexts: { readonly [kind: string]: TextKey } = {
   zone: 'countZones',
   record: 'countRecords',
   site: 'countSites',
+  grant: 'countGrants',
 }
 
 /** Returns the number of objects that the undo releases or deletes. */
 export function lossCountOf({ released, deleted }: Counts): number {
   const counts = [...Object.values(released), ...Object.values(deleted)]
-  return counts.reduce((sum: number, count = 0) => sum + count, 0)
+  return counts.reduce((sum, count) => sum + count, 0)
 }
 
 /** Returns one sentence for each effect, which adds up the counts of all the given requests. */
@@ -43,9 +44,9 @@ export function sentencesOf(counts: readonly Counts[], tense: 'planned' | 'done'
 }
 
 /** Returns a list such as "21 addresses and 1 network". */
-function listObjects(counts: readonly CountsByKind[]): string {
+function listObjects(counts: readonly Counts[Effect][]): string {
   const totals = new Map<TextKey, number>()
-  for (const [kind, count = 0] of counts.flatMap(each => Object.entries(each))) {
+  for (const [kind, count] of counts.flatMap(each => Object.entries(each))) {
     const key = kindTexts[kind] ?? 'countObjects'
     if (count > 0) totals.set(key, (totals.get(key) ?? 0) + count)
   }

@@ -1,50 +1,27 @@
 // The requests of an undo and of its preview.
 import { call, Refusal } from '../api/call'
 import { previewOfOne } from '../api/preview'
+import type { Api } from '../api/types'
 import type { Warning } from '../api/warnings'
-import type { Fields } from '../errors/word-error'
-import type { Counts } from './counts'
 
-export type Conflict = {
-  readonly subject: string
-  readonly code: string
-  readonly message: string
-  readonly details?: Fields
-}
-
-export type Result = {
-  readonly state: 'undone' | 'interrupted' | 'running'
-  readonly counts: Counts
-  readonly remaining_count: number
-  readonly skipped_count: number
-  readonly import_id?: string
-  readonly error?: Omit<Conflict, 'subject'>
-  readonly warnings?: readonly Warning[]
-}
+export type Result = Api.ActionUndone & { readonly warnings?: readonly Warning[] }
 
 /** The fields of the refusal `undo-conflicts`. */
 export type Conflicts = {
-  readonly conflicts: readonly Conflict[]
+  readonly conflicts: readonly Api.UndoConflict[]
   readonly conflict_count: number
   readonly undoable_count: number
 }
 
 export type Undo = { readonly revision: number; readonly skipsConflicts: boolean }
 
-const requestOf = ({ revision }: Undo) =>
+const requestOf = ({ revision, skipsConflicts }: Undo) =>
   ({
     method: 'POST',
-    path: '/api/v1/changes/{revision}/undo',
+    path: '/api/v1/actions/{revision}/undo',
     params: { revision: String(revision) },
+    body: { skip_conflicts: skipsConflicts },
   }) as const
-
-const resultOf = (answer: object): Result => ({
-  state: 'undone',
-  counts: { released: {}, deleted: {}, restored: {}, reverted: {} },
-  remaining_count: 0,
-  skipped_count: 0,
-  ...answer,
-})
 
 /** Returns what the node would answer, or undefined if no preview can be had. */
 export async function previewUndo(
@@ -53,13 +30,13 @@ export async function previewUndo(
 ): Promise<Result | Refusal | undefined> {
   const { answer, refusal } = await previewOfOne(requestOf(undo), signal)
   signal.throwIfAborted()
-  return refusal ?? (answer && resultOf(answer))
+  return refusal ?? (answer as Result | undefined)
 }
 
 /** @throws if the node has not said whether the undo was applied */
 export async function sendUndo(undo: Undo, signal: AbortSignal): Promise<Result | Refusal> {
   try {
-    return resultOf(await call(requestOf(undo), { signal }))
+    return await call(requestOf(undo), { signal })
   } catch (error) {
     if (error instanceof Refusal && isCertain(error)) return error
     throw error

@@ -9,7 +9,6 @@ import { navigate } from '../ui/route'
 import { type Counts, lossCountOf, sentencesOf } from './counts'
 import { ask, openQuestion, type Question } from './question'
 import {
-  type Conflict,
   type Conflicts,
   previewUndo,
   type Result,
@@ -20,6 +19,11 @@ import {
 /** A request that takes longer than this opens the dialog, in which the user can stop waiting. */
 const QUIET_WAIT_MS = 1_500
 
+type Options = {
+  /** Asks even before a single network or pool is deleted. A notice need not, because its object has just been created. */
+  readonly asksBeforeDeleting?: boolean
+}
+
 /** There is one dialog, so each undo waits for the one before it. */
 let queue: Promise<unknown> = Promise.resolve()
 
@@ -27,8 +31,8 @@ let queue: Promise<unknown> = Promise.resolve()
  * Undoes the action that the revision belongs to, shows the outcome, and refreshes the cached data. It never rejects.
  * @returns whether the action is undone, apart from any conflicts that the user chose to skip
  */
-export function undoAction(revision: number): Promise<boolean> {
-  const outcome = queue.then(() => new UndoRun(revision).run())
+export function undoAction(revision: number, options: Options = {}): Promise<boolean> {
+  const outcome = queue.then(() => new UndoRun(revision).run(options))
   queue = outcome
   return outcome
 }
@@ -44,11 +48,11 @@ class UndoRun {
     this.#undo = { revision, skipsConflicts: false }
   }
 
-  async run(): Promise<boolean> {
+  async run(options: Options): Promise<boolean> {
     try {
       const preview = await this.#preview()
       if (preview instanceof Refusal) return await this.#handleRefusal(preview)
-      if (needsQuestion(preview) && !(await ask(questionOf(preview)))) return false
+      if (needsQuestion(preview, options) && !(await ask(questionOf(preview)))) return false
       return await this.#send(preview)
     } catch {
       // A preview fails only when the user stops waiting for it, which needs no message.
@@ -87,10 +91,11 @@ class UndoRun {
   async #offerToContinue(result: Result, preview: Result | undefined): Promise<boolean> {
     void queryClient.invalidateQueries()
     const causes = result.error ? [await reasonOf(result.error)] : []
+    const doubts = result.error?.details.outcome === 'unknown' ? [t('undoPartUnknown')] : []
     const isConfirmed = await ask({
       title: t('undoInterrupted'),
       facts: [...causes, ...this.#doneSentences()],
-      consequences: [t('undoRemaining', { n: result.remaining_count })],
+      consequences: [t('undoRemaining', { n: result.remaining_count }), ...doubts],
       button: t('undoContinue'),
     })
     return isConfirmed && this.#send(preview)
@@ -127,8 +132,10 @@ class UndoRun {
 }
 
 /** Without a preview, nothing is known about the size of the undo, so the user is asked then too. */
-function needsQuestion(preview: Result | undefined): boolean {
+function needsQuestion(preview: Result | undefined, options: Options): boolean {
   if (preview === undefined || preview.import_id !== undefined) return true
+  const { network, pool, 'number-pool': numberPool } = preview.counts.deleted
+  if (options.asksBeforeDeleting && (network || pool || numberPool)) return true
   return lossCountOf(preview.counts) > 1 || Boolean(preview.warnings?.length)
 }
 
@@ -143,9 +150,9 @@ function questionOf(preview: Result | undefined): Question {
   }
 }
 
-async function reasonOf({ code, message, details }: Omit<Conflict, 'subject'>): Promise<string> {
+async function reasonOf({ code, message, details }: NonNullable<Result['error']>): Promise<string> {
   const word = await loadWording().catch(() => undefined)
-  return word?.({ code, fields: details ?? {}, english: message }) ?? message
+  return word?.({ code, fields: details, english: message }) ?? message
 }
 
 /** Runs a request, and shows the title if it is slow. Closing the dialog aborts the request and its retries. */
