@@ -219,7 +219,7 @@ t.test('teams and grants in the web console', { skip: noBrowser }, async t => {
     await visit('history')
     await page.locator('.row-link').first().click()
     await page.getByRole('complementary').getByRole('button', { name: 'Undo' }).click()
-    await page.getByText('was reverted').waitFor()
+    await page.getByText('Undone.').waitFor()
     t.match(await world.get('api/v1/allocations?ip=10.2.1.7'), [{ status: 'allocated' }])
   })
 

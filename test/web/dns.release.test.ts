@@ -249,7 +249,6 @@ t.test('DNS in the console', { skip: noBrowser }, async t => {
     t.has(await stored('print'), [{ strings: ['txtvers=2', 'rp=labels'] }])
   })
 
-  // This also keeps History from showing the edits before and after it as one.
   const custom_fields = { dns_ttl: 45 }
   await world.post('api/v1/allocations', { network_id: lan.id, hostname: 'vip', custom_fields })
 

@@ -1,4 +1,5 @@
 // Tests that the console names what it speaks of, and shows it where it is looked for.
+import { titleCodes, titleKinds, titleVerbs } from '../../src/lib/index.js'
 import { t } from '../support/tap.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
@@ -68,37 +69,40 @@ t.test('what the console says', { skip: noBrowser }, async t => {
     await visit('history')
     await page.getByRole('link', { name: 'moved web-1' }).click()
     await page.getByRole('button', { name: 'Undo' }).click()
-    await page.getByText('moved web-1 from 10.1.2.77 to 10.1.3.1', { exact: true }).waitFor()
+    await page.getByText('undid “moved web-1 from 10.1.3.1 to 10.1.2.77”', { exact: true }).waitFor()
   })
 
-  await t.test('what happens to nodes and the clock is named', async () => {
-    const node = { node_id: 2, addr: 'b:7000' }
-    const leaving = { ...node, leaving: true }
-    const rows = [
-      ['added node 2 b:7000', 'ADD_MEMBER', null, node],
-      ['began to remove node 2 b:7000', 'UPDATE_MEMBER', node, leaving],
-      ['cancelled the removal of node 2 b:7000', 'UPDATE_MEMBER', leaving, node],
-      ['demoted node 2 b:7000', 'UPDATE_MEMBER', node, { ...node, voting: false }],
-      ['promoted node 2 b:7000', 'UPDATE_MEMBER', { ...node, voting: false }, node],
-      ['removed node 2 b:7000', 'REMOVE_MEMBER', leaving, null],
-      ['detected that all nodes were down for 3 hours', 'SET_CLOCK', null, { seconds: 11_111 }],
-    ] as const
-    const shared = {
-      entity_type: 'cluster',
-      entity_id: 1,
-      user_name: 'admin',
-      created_at: new Date(),
+  await t.test('every title is worded in every language', async t => {
+    const fields = {
+      ...{ verb: 'demoted', kind: 'node', subject: '2', alias: 'b:7000', count: 2, pool: 'campus' },
+      ...{ from: '2026-01-01', to: '2026-01-02', networks: ['a', 'b'], seconds: 11_111 },
+      ...{ user: 'anna', level: 'view' },
     }
-    const data = rows.map(([, action, old_values, new_values], id) => ({
-      ...shared,
-      ...{ id, revision: id, action, old_values, new_values },
+    const titles = [
+      ...titleCodes.map(code => ({ code, fields })),
+      ...titleVerbs.map(verb => ({ code: 'object', fields: { ...fields, verb } })),
+      ...titleKinds.map(kind => ({ code: 'objects', fields: { ...fields, kind } })),
+      { code: 'of-a-later-release', fields },
+    ]
+    const { actions: real } = (await world.get('api/v1/actions?limit=1')) as { actions: [object] }
+    const actions = titles.map((title, index) => ({
+      ...real[0],
+      ...{ revision: titles.length - index, title, summary: 'In English' },
     }))
-    const json = { data, pagination: { page: 1, pages: 1 } }
-    await page.route('**/v1/changes?*', route => route.fulfill({ json }))
-    await visit('overview')
-    for (const [sentence] of rows)
-      await page.getByText(`admin ${sentence}`, { exact: true }).waitFor()
-    await page.unrouteAll()
+    const json = { actions, next_before_revision: null }
+    for (const locale of ['en-GB', 'de', 'fr', 'es', 'zh']) {
+      const reader = await world.openAs(t, 'admin', '', { locale })
+      await reader.route('**/v1/actions*', route => route.fulfill({ json }))
+      await reader.goto(`${world.daemon.url}/ui/history`)
+      await reader.getByRole('link', { name: 'In English' }).waitFor()
+      const sentences = await reader.locator('.row-link').allInnerTexts()
+      t.equal(sentences.length, titles.length)
+      const faulty = sentences.filter(text => /^$|undefined|NaN|[{}]|In English/.test(text.trim()))
+      t.strictSame(faulty, ['In English'], locale)
+      if (locale !== 'en-GB') continue
+      t.ok(sentences.includes('demoted node 2 b:7000'))
+      t.ok(sentences.includes('detected that all nodes were down for 3 hours'))
+    }
   })
 
   await t.test('an error stands at its field, and Escape then closes the form', async t => {

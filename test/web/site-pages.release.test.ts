@@ -141,8 +141,8 @@ t.test('the life of a site', { skip: noBrowser, timeout: 500_000 }, async t => {
     await button('Delete').click()
     await heading('One site.').waitFor()
     await undoInHistory(/deleted site Köln/)
-    await page.getByText('Site Köln was restored.').waitFor()
-    await page.locator('tbody tr', { hasText: 'restored site Köln' }).first().waitFor()
+    await page.getByText('Undone. Restored').waitFor()
+    await page.locator('tbody tr', { hasText: 'undid “deleted site Köln”' }).first().waitFor()
     t.equal(await exported(), before)
   })
 

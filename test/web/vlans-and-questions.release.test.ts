@@ -127,7 +127,8 @@ t.test('VLANs, webhooks, history and questions', { skip: noBrowser }, async t =>
       const panel = page.getByRole('complementary')
       await panel.getByText(shown).first().waitFor()
       await panel.getByRole('button', { name: 'Undo' }).click()
-      await page.getByText('10.1.0.0/23 was reverted.').waitFor()
+      if (verb === 'split') await page.getByRole('dialog').getByRole('button', { name: 'Undo' }).click()
+      await page.getByText('Undone.').waitFor()
       t.strictSame(await cidrs(), before, verb)
     }
   })
@@ -142,7 +143,7 @@ t.test('VLANs, webhooks, history and questions', { skip: noBrowser }, async t =>
       await visit('history')
       await page.getByRole('link', { name }).click()
       await button('Undo').click()
-      await page.getByText('was reverted.').waitFor()
+      await page.getByText('Undone.').waitFor()
     }
     t.match(await world.get(path), { hostname: 'old' })
     t.match(await world.get('api/v1/ranges'), { length: 1 })
@@ -186,7 +187,7 @@ t.test('VLANs, webhooks, history and questions', { skip: noBrowser }, async t =>
     await visit('history')
     await page.getByRole('link', { name: 'created network 10.77.0.0/24' }).click()
     await button('Undo').click()
-    await page.getByText('This deletes 10.77.0.0/24.').waitFor()
+    await page.getByText('This deletes 1 network.').waitFor()
     t.strictSame(writes, [])
   })
 

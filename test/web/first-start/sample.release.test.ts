@@ -85,7 +85,7 @@ t.test('the sample data', { skip: noBrowser, timeout: 500_000 }, async t => {
     t.same(await accessibilityViolations(page), [])
     await page.getByRole('button', { name: /^Undo/ }).click()
     await page
-      .getByRole('link', { name: /(restored|allocated).*198\.18\.16\.16/ })
+      .getByRole('link', { name: /undid “released.*198\.18\.16\.16/ })
       .waitFor({ state: 'attached' })
     t.equal(await page.getByRole('dialog', { name: /Sign in/ }).count(), 0)
   })
