@@ -69,7 +69,9 @@ t.test('what the console says', { skip: noBrowser }, async t => {
     await visit('history')
     await page.getByRole('link', { name: 'moved web-1' }).click()
     await page.getByRole('button', { name: 'Undo' }).click()
-    await page.getByText('undid “moved web-1 from 10.1.3.1 to 10.1.2.77”', { exact: true }).waitFor()
+    await page
+      .getByText('undid “moved web-1 from 10.1.3.1 to 10.1.2.77”', { exact: true })
+      .waitFor()
   })
 
   await t.test('every title is worded in every language', async t => {

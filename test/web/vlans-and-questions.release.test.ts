@@ -127,7 +127,8 @@ t.test('VLANs, webhooks, history and questions', { skip: noBrowser }, async t =>
       const panel = page.getByRole('complementary')
       await panel.getByText(shown).first().waitFor()
       await panel.getByRole('button', { name: 'Undo' }).click()
-      if (verb === 'split') await page.getByRole('dialog').getByRole('button', { name: 'Undo' }).click()
+      if (verb === 'split')
+        await page.getByRole('dialog').getByRole('button', { name: 'Undo' }).click()
       await page.getByText('Undone.').waitFor()
       t.strictSame(await cidrs(), before, verb)
     }

@@ -57,7 +57,11 @@ export function HistoryPage(): ReactNode {
       headline={headline}
       panel={
         selected && (
-          <ActionPanel key={selected.revision} action={selected} onClose={() => navigate(urlOf())} />
+          <ActionPanel
+            key={selected.revision}
+            action={selected}
+            onClose={() => navigate(urlOf())}
+          />
         )
       }
     >

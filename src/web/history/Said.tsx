@@ -21,9 +21,7 @@ export function Said({ sentence, path }: Props): ReactNode {
       </span>
       {alias && <span className="quiet"> {alias}</span>}
       {rest && ` ${rest}`}
-      {moreCount > 0 && (
-        <span className="quiet"> {t('andMore', { n: moreCount })}</span>
-      )}
+      {moreCount > 0 && <span className="quiet"> {t('andMore', { n: moreCount })}</span>}
     </>
   )
 }

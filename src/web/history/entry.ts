@@ -94,16 +94,7 @@ export function nameOf(entry: Entry): string {
   // A reservation may cover a whole network.
   const cidrName = asText(cidr) || (type === 'ip' && asText(values.network))
   if (ip) return cidrName || (end ? `${ip}–${end}` : asText(ip))
-  const names = [
-    'url',
-    'network',
-    'value',
-    'field_name',
-    'name',
-    'text',
-    'subject',
-    'message',
-  ]
+  const names = ['url', 'network', 'value', 'field_name', 'name', 'text', 'subject', 'message']
   for (const name of names) if (asText(values[name])) return asText(values[name])
   return asText(values.alert_message) || asText(values.description) || String(id)
 }

@@ -19,7 +19,9 @@ export type Sentence = {
 type TitleCode = Api.ActionTitle['code']
 /** The API's schema makes every field optional, but a code that uses one of these always has it. */
 type Certain = 'verb' | 'kind' | 'from' | 'to' | 'networks' | 'seconds' | 'level'
-type Fields = Api.ActionTitleFields & Required<Pick<Api.ActionTitleFields, Certain>>
+type Fields = Api.ActionTitleFields & {
+  readonly [Name in Certain]: NonNullable<Api.ActionTitleFields[Name]>
+}
 type Wording = (fields: Fields, undone?: Api.ActionTitle) => Sentence
 
 const UNIT_SECONDS = [86_400, 3600, 60]
@@ -148,7 +150,12 @@ export function countText(count: number, isMinimum = false): number | string {
   return isMinimum ? `${formatCount(count)}+` : count
 }
 
-function deed({ verb, kind, subject, alias }: Pick<Fields, 'verb' | 'kind' | 'subject' | 'alias'>): Sentence {
+function deed({
+  verb,
+  kind,
+  subject,
+  alias,
+}: Pick<Fields, 'verb' | 'kind' | 'subject' | 'alias'>): Sentence {
   const name = subject ?? (kind === 'scope' ? t('dhcpAllNetworks') : undefined)
   return { verb: t(verbTexts[verb]), kind: t(kindTexts[kind].one), name, alias }
 }
@@ -181,7 +188,7 @@ function ofGrant(verb: TextKey, fields: Fields): Sentence {
   const level = t(levelNames[fields.level as keyof typeof levelNames])
   return {
     verb: t(verb),
-    name: holderText(fields),
+    name: holderText({ user: fields.user ?? null, team: fields.team ?? null }),
     rest: t('saidGrant', { level, scope: scopeText(fields) }),
   }
 }

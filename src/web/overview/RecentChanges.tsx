@@ -30,7 +30,8 @@ export function RecentChanges(): ReactNode {
               {formatTimeOrDay(action.timestamp)}
             </time>
             <span>
-              <b>{action.user}</b> <Said sentence={sentenceOfAction(action)} path={pageOf(action)} />
+              <b>{action.user}</b>{' '}
+              <Said sentence={sentenceOfAction(action)} path={pageOf(action)} />
             </span>
           </li>
         ))}
@@ -51,5 +52,7 @@ function isSignIn({ title }: Action): boolean {
 /** The title of several objects, or of an import that the user may not open, leads to the action in History. */
 function pageOf(action: Action): string | undefined {
   if (action.import_id) return `import/${action.import_id}`
-  return namesOneObject(action.title) ? pathOf(action.main_change) : `history?entry=${action.revision}`
+  return namesOneObject(action.title)
+    ? pathOf(action.main_change)
+    : `history?entry=${action.revision}`
 }

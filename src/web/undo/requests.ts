@@ -2,9 +2,8 @@
 import { call, Refusal } from '../api/call'
 import { previewOfOne } from '../api/preview'
 import type { Api } from '../api/types'
-import type { Warning } from '../api/warnings'
 
-export type Result = Api.ActionUndone & { readonly warnings?: readonly Warning[] }
+export type Result = Api.ActionUndone
 
 /** The fields of the refusal `undo-conflicts`. */
 export type Conflicts = {

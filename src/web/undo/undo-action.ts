@@ -8,13 +8,7 @@ import { showError, showNotice } from '../ui/Notice'
 import { navigate } from '../ui/route'
 import { type Counts, lossCountOf, sentencesOf } from './counts'
 import { ask, openQuestion, type Question } from './question'
-import {
-  type Conflicts,
-  previewUndo,
-  type Result,
-  sendUndo,
-  type Undo,
-} from './requests'
+import { type Conflicts, previewUndo, type Result, sendUndo, type Undo } from './requests'
 
 /** A request that takes longer than this opens the dialog, in which the user can stop waiting. */
 const QUIET_WAIT_MS = 1_500

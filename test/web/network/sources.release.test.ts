@@ -64,12 +64,11 @@ t.test("a source's entries and runs", { skip: noBrowser }, async t => {
 
   await open('history')
   await page
-    .getByRole('link', { name: /no longer listed by its source/ })
+    .getByRole('link', { name: /ran import source git/ })
     .first()
     .click()
-  await page.locator('.panel-name', { hasText: /^admin changed .*10\.1\./ }).waitFor()
-
-  t.equal(await page.getByRole('button', { name: /^Undo/ }).count(), 0, 'only the run is undone')
+  await page.locator('.deeds li', { hasText: '10.1.0.6' }).getByText('Missing').waitFor()
+  await page.getByRole('link', { name: 'Open the import' }).waitFor()
   await page.getByRole('link', { name: 'created import source git' }).click()
   await page.getByText('Expected interval 1 hour').waitFor()
 
