@@ -21,6 +21,7 @@ import { actions0019, actions0019Reverse } from './0019-actions.js'
 import { formerGateways0019Reverse } from './0019-former-gateways.js'
 import { holderRequests0019, holderRequests0019Reverse } from './0019-holder-requests.js'
 import { loginTokens0019, loginTokens0019Reverse } from './0019-login-tokens.js'
+import { nameAuthors0019, nameAuthors0019Reverse } from './0019-name-authors.js'
 import { netboxFields0019, netboxFields0019Reverse } from './0019-netbox-fields.js'
 import { tagRenames0019, tagRenames0019Reverse } from './0019-tag-renames.js'
 import type { Reverse } from './reverse.js'
@@ -67,7 +68,7 @@ const steps: readonly string[] = [
   `${troubles0016}${recordData0016}${keys0016}${leases0016}${otherMacs0016}${hostServers0016}`,
   zoneKeys0017,
   `${siteChanges0018}${webhooks0018}${sources0018}`,
-  `${loginTokens0019}${holderRequests0019}${netboxFields0019}${actions0019}${tagRenames0019}`,
+  `${loginTokens0019}${holderRequests0019}${netboxFields0019}${actions0019}${tagRenames0019}${nameAuthors0019}`,
 ]
 
 export const SCHEMA_VERSION = steps.length
@@ -78,6 +79,7 @@ export const SCHEMA_VERSION = steps.length
  */
 const reverses: Readonly<Record<number, readonly Reverse[]>> = {
   19: [
+    nameAuthors0019Reverse,
     tagRenames0019Reverse,
     actions0019Reverse,
     netboxFields0019Reverse,

@@ -10,6 +10,7 @@ import {
   type RecordBrief,
   recordTypes,
 } from '../../ledger/index.js'
+import { NAME_AUTHOR } from '../migrations/0019-name-authors.js'
 import type { Database } from '../open.js'
 import { type PreparedSelect, RecordReader } from '../records/record-table.js'
 import { storedTables } from '../records/stored-tables.js'
@@ -64,19 +65,23 @@ export class SqliteNameRows implements NameRows {
       const [key = '', otherKey = ''] = keys
       return key < otherKey ? others(key, id, otherKey, id) : others(otherKey, id, key, id)
     }
-    // For the places of `dhcp` and `namedBy`, see `detailsToRaw`.
-    const byOthers = db
-      .prepare(
-        `SELECT ${ALLOCATION_COLUMNS} FROM claims INDEXED BY claims_by_address
-         WHERE network_id = ? AND first BETWEEN ? AND ? AND status = 0 AND name_key IS NOT NULL
-         AND (details ->> '$[7]' IS NOT NULL OR details ->> '$[20]' IS NOT NULL
-           OR (creator_id IS NOT NULL AND creator_id NOT IN (SELECT value FROM json_each(?))))`,
-      )
+    const byAuthor = `FROM claims INDEXED BY claims_by_name_author
+      WHERE status = 0 AND name_key IS NOT NULL AND network_id = ? AND ${NAME_AUTHOR}`
+    const nextAuthor = db
+      .prepare<[number, number], number>(`SELECT ${NAME_AUTHOR} ${byAuthor} > ? ORDER BY 1 LIMIT 1`)
+      .pluck()
+    const ofAuthor = db
+      .prepare(`SELECT ${ALLOCATION_COLUMNS} ${byAuthor} = ? AND first BETWEEN ? AND ?`)
       .raw()
+    // It steps from one author to the next, so it reads one row for all the hosts of a listed user.
     this.claimsNamedByOthers = (networkId, first, last, userIds) => {
       const span = [addressToBytes(first), addressToBytes(last)]
-      const rows = byOthers.all(networkId, ...span, JSON.stringify(userIds)) as AllocationRaw[]
-      return rows.map(allocationFromRaw)
+      const pages: AllocationRaw[][] = []
+      let author = nextAuthor.get(networkId, Number.MIN_SAFE_INTEGER)
+      for (; author !== undefined; author = nextAuthor.get(networkId, author))
+        if (!userIds.includes(author))
+          pages.push(ofAuthor.all(networkId, author, ...span) as AllocationRaw[])
+      return pages.flat().map(allocationFromRaw)
     }
     const withData = reader.select<[number, string, number]>(
       'INDEXED BY dns_records_by_data WHERE type = ? AND data = ? ORDER BY id LIMIT ?',

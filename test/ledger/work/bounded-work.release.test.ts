@@ -10,7 +10,7 @@ import { lease } from '../dhcp-scopes.js'
 import { move, resize, split } from '../reshaping.js'
 import { Draw } from '../walk/draw.js'
 import { commandTypes, drawCommand } from '../walk/generators.js'
-import { allocate, deleteNetwork, START_MS } from '../world.js'
+import { allocate, childNetwork, deleteNetwork, START_MS } from '../world.js'
 import {
   ADMIN,
   BUSY,
@@ -41,13 +41,13 @@ const capped: readonly (readonly [commands: RegExp, source: RegExp, limit: strin
     '65,536 contents',
   ],
   [
-    /^(network\.|pool\.|subnet\.create|dhcp\.set|transaction)/,
+    /^(network\.|pool\.|subnet\.create|dhcp\.set|(merge|creation)\.undo|transaction)/,
     /^claims .* first BETWEEN/,
     '65,536 under own_only',
   ],
   [
-    // A network's grants end with it, and the rights of their holders are then built again.
-    /^(grant\.|team\.|user\.|(vrf|zone|number-pool|network)\.delete|network\.(move|resize)|transaction)/,
+    // A network's grants end and return with it, and the rights of their holders are then built again.
+    /^(grant\.|team\.|user\.|(vrf|zone|number-pool|network|pool)\.delete|network\.(move|resize|merge)|deletion\.undo|transaction)/,
     /^grants in/,
     '50,000 grants',
   ],
@@ -56,6 +56,8 @@ const capped: readonly (readonly [commands: RegExp, source: RegExp, limit: strin
     /^claims INDEXED BY claims_by_address WHERE network_id = \? AND last >= \?/,
     '4,000 objects in one deletion',
   ],
+  // The search for a free subnet skips every address at which a device was seen.
+  [/^network\.create$/, /^sightings .* \+seen_ms >= \?/, '65,536 reads of sightings'],
 ]
 
 /** Chance seldom aims at the crowded places. These come first in a round. */
@@ -65,6 +67,7 @@ const aimed: readonly Command[] = [
     facts: { mac: MAC },
   })),
   lease(CROWDED, '10.1.0.16', 1, 'web'),
+  childNetwork(SEEN, 22),
   { ...resize(CROWDED, '10.0.0.0/15'), carry: ['zones', 'grants'] },
   { type: 'dhcp.off', networkId: CROWDED, ifRevision: null },
   { type: 'allocation.release', id: 2, ifRevision: null, force: true },

@@ -39,13 +39,16 @@ export function chooseUnused<Found>(chooser: PlaceChooser, search: Search<Found>
   const { area, usual } = search
   if (usual !== null && ('refusal' in usual || firstUseIn(chooser, area, usual) === null))
     return usual
-  const rows = chooser instanceof CommandContext ? readsSpent(chooser, 'sightings') : 0
-  if (rows > READS_MAX) return refuse({ code: 'too-many-rows', rows, rowsMax: READS_MAX })
-  const found = search.findUnused()
+  const found = checkSightingsRead(chooser) ?? search.findUnused() ?? checkSightingsRead(chooser)
   if (found !== null) return found
   const skipped = countSkipped(chooser, area, search.free())
   if (skipped === null) return refuse(search.shortage(0n))
   return refuse({ ...search.shortage(totalOfSkipped(skipped)), skipped })
+}
+
+function checkSightingsRead(chooser: PlaceChooser): Refused | null {
+  const rows = chooser instanceof CommandContext ? readsSpent(chooser, 'sightings') : 0
+  return rows > READS_MAX ? refuse({ code: 'too-many-rows', rows, rowsMax: READS_MAX }) : null
 }
 
 /** The choosable addresses that nothing uses, in address order. */
@@ -58,6 +61,7 @@ export function* unusedOf(chooser: PlaceChooser, choosable: Choosable): Generato
  * Repeats a search for a run or a block until nothing uses its result. Referenced addresses are left out from the
  * start. The other uses are marked as taken meanwhile, so that every placement strategy works unchanged.
  * @param find gives the first address of `size` free ones
+ * @returns null if there is none, or if the command has read as many sightings as it may
  */
 export function findUnusedIn(
   chooser: PlaceChooser,
@@ -72,13 +76,18 @@ export function findUnusedIn(
   let found: AddressRange | null = null
   for (let first = find(supply); first !== null; first = find(supply)) {
     const candidate = { first, last: first + size - 1n }
-    const uses = [...usesIn(chooser, area, candidate)]
+    const uses: AddressRange[] = []
+    for (const use of usesIn(chooser, area, candidate)) {
+      uses.push(use)
+      if (checkSightingsRead(chooser) !== null) break
+    }
     if (uses.length === 0) {
       found = candidate
       break
     }
     for (const use of uses) space.take(use.first, use.last)
     taken.push(...uses)
+    if (checkSightingsRead(chooser) !== null) break
   }
   for (const { first, last } of taken) space.release(first, last)
   return found
