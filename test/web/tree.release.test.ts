@@ -84,7 +84,9 @@ t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
     t.ok(await find('10.1.34.0/23'))
     await button(page, 'Merge').click()
     await page.getByText('10.1.32.0/23 and 10.1.34.0/23 merged into 10.1.32.0/22.').waitFor()
-    t.equal(await button(page, 'Undo').count(), 0)
+    await button(page, 'Undo').click()
+    await page.getByText('Undone.').waitFor()
+    t.match(await find('10.1.34.0/23'), { description: 'Half' })
   })
 
   await t.test('a split is undone, and a deletion says what goes', async t => {

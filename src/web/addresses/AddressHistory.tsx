@@ -11,11 +11,12 @@ import { differencesOf } from '../history/entry'
 import { blockOfAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree/tree'
 import { useNetworkAround } from '../networks/tree/tree-query'
-import { useUndo } from '../parts/announce'
 import { PREFIX } from '../parts/customValues'
+import { useData } from '../parts/useData'
 import { exactTime, formatRelativeTime, type TextKey, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { Unbroken } from '../ui/Unbroken'
+import { undoAction } from '../undo/undo-action'
 import { WhoHadIt } from './WhoHadIt'
 
 const LINES_MAX = 50
@@ -138,13 +139,16 @@ function labelOf(change: Change): TextKey {
   return actionLabels[action] ?? 'madeItGateway'
 }
 
-function UndoButton({ change }: { readonly change: Change }): ReactNode {
-  const undo = useUndo({ revisions: [change.revision], warnings: [] })
+/** The node undoes the whole action, so the button says if that has more changes than this one. */
+function UndoButton({ change: { revision } }: { readonly change: Change }): ReactNode {
   const isAllowed = useHasPermission('allocate')
-  if (!undo || !isAllowed) return null
+  const read = { path: '/api/v1/actions/{revision}', params: { revision } } as const
+  const action = useData(['action', revision], read, isAllowed)
+  if (!action?.can_undo) return null
+  const count = `${action.change_count}${action.change_count_is_minimum ? '+' : ''}`
   return (
-    <button type="button" className="undo" onClick={() => void undo()}>
-      {t('undo')}
+    <button type="button" className="undo" onClick={() => void undoAction(revision)}>
+      {action.change_count > 1 ? t('undoWholeAction', { count }) : t('undo')}
     </button>
   )
 }

@@ -58,15 +58,6 @@ export async function moveSeveral(moves: readonly Move[]): Promise<void> {
   await refreshAll()
 }
 
-export const undoOfRevision = (
-  revision: number,
-): Request<'POST', '/api/v1/changes/{revision}/undo'> => ({
-  method: 'POST',
-  path: '/api/v1/changes/{revision}/undo',
-  params: { revision },
-  body: {},
-})
-
 export async function refreshAll(): Promise<void> {
   for (const key of ['networks', 'history', 'ending'])
     void queryClient.invalidateQueries({ queryKey: [key] })

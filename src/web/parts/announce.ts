@@ -7,8 +7,6 @@ import { t } from '../ui/i18n'
 import { showNoticeInTwoSteps, type Undo } from '../ui/Notice'
 import { undoAction } from '../undo/undo-action'
 
-type Done = Pick<Action, 'revisions' | 'warnings'>
-
 /** A notice has closed by then, so its question to the node is not repeated any longer. */
 const PATIENCE_MS = 10_000
 
@@ -32,9 +30,9 @@ export function announce(action: Action, text: string, onUndone?: () => void): v
 }
 
 /** Returns the undo for a button outside a notice, once the node has said that it is possible. */
-export function useUndo(action: Done, onUndone?: () => void): Undo | undefined {
+export function useUndo(action: Action, onUndone?: () => void): Undo | undefined {
   const { data: isPossible } = useQuery({
-    queryKey: ['can undo', action.revisions],
+    queryKey: ['can undo', action.id],
     queryFn: ({ signal }) => canUndo(action, signal),
   })
   return isPossible ? undoOf(action, onUndone) : undefined
@@ -49,7 +47,7 @@ function knowsActions(signal: AbortSignal): Promise<boolean> {
 }
 
 /** Until a rolling upgrade is complete, requests are not joined, so an undo would take back only one of them. */
-async function canUndo({ revisions }: Done, signal: AbortSignal): Promise<boolean> {
+async function canUndo({ revisions }: Action, signal: AbortSignal): Promise<boolean> {
   const ends = new Set([...revisions.slice(0, 1), ...revisions.slice(-1)])
   const read = (revision: number) =>
     call({ method: 'GET', path: '/api/v1/actions/{revision}', params: { revision } }, { signal })
@@ -57,7 +55,7 @@ async function canUndo({ revisions }: Done, signal: AbortSignal): Promise<boolea
   return first?.can_undo === true && first.revision === last?.revision
 }
 
-function undoOf({ revisions: [revision], warnings }: Done, onUndone?: () => void): Undo {
+function undoOf({ revisions: [revision], warnings }: Action, onUndone?: () => void): Undo {
   return async () => {
     if (revision === undefined || !(await undoAction(revision))) return
     withdrawWarnings(warnings)

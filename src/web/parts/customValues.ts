@@ -29,7 +29,3 @@ function parseValue(kind: string | undefined, text: string): CustomValue | null 
   // Send an invalid number as text, so the node reports the error.
   return kind === 'number' && !Number.isNaN(Number(text)) ? Number(text) : text
 }
-
-/** The patch that undoes `changed`. */
-export const previousValues = (changed: CustomChanges, before: CustomValues = {}): CustomChanges =>
-  Object.fromEntries(Object.keys(changed).map(name => [name, before[name] ?? null]))

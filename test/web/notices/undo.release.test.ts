@@ -1,6 +1,8 @@
 // The Undo of a notice takes back exactly what the click did, and never what somebody else has done since.
+
 import type { Page } from 'playwright-core'
 import { t } from '../../support/tap.js'
+import { confirmUndo } from '../undo-response.js'
 import { BrowserFixture, noBrowser } from '../world.js'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
@@ -54,6 +56,16 @@ t.test('the Undo of a notice', { skip: noBrowser }, async t => {
     await button(page, 'Resize').click()
     await page.getByText('Nothing to change.').waitFor()
     t.equal(await undoButton(page).count(), 0)
+  })
+
+  await t.test("in an address's history, says that it covers other addresses too", async t => {
+    const { id } = await world.post('api/v1/networks', { cidr: '10.3.0.0/24' })
+    const steps = ['10.3.0.5', '10.3.0.6'].map(ip => ({ allocate: { network_id: id, ip } }))
+    await world.post('api/v1/transactions', { steps })
+    await visit(`networks/${id}?a=10.3.0.5`)
+    await button(page, 'Undo the whole action (2 changes)').click()
+    await confirmUndo(page)
+    t.same(await world.get(`api/v1/allocations?network_id=${id}`), [])
   })
 
   await t.test('is not offered for requests that the node has not joined', async t => {
