@@ -2,7 +2,7 @@
 //   restore  CPU time and peak memory of `ipam restore`
 //   compare  CPU time of a state comparison, and how soon it finds a changed byte in the oldest history
 //   disk     the data directory before and after nine tenths of the shorter history are pruned
-//   pages    the time for a page of actions, as an admin and as team members, also after a large import
+//   pages    CPU time for a page of actions, as an admin and as team members, also after a large import
 //   memory   peak memory while the company of AGED_SITES sites runs and is backed up; it reads COMPANY_DATA
 // Environment (defaults): AGED_CHANGES (500000,5000000); AGED_SITES (50); AGED_DATA, a directory in which the
 // generated data is kept for later runs; AGED_ONLY (small,large,older), which selects the runs of each part.

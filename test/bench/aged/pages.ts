@@ -1,9 +1,9 @@
-// The time that a node takes for the newest page of actions, before and after a large import.
+// The CPU time that a node takes for the newest page of actions, before and after a large import.
 import { formatIpv4 } from '../../../src/ledger/index.js'
 import { COMPANY_PASSWORD } from '../../support/company.js'
 import { call } from '../../system/http.js'
 import { until } from '../../system/until.js'
-import { median } from '../statistics.js'
+import { processorSecondsOf } from '../processor-time.js'
 import { AgedNode } from './aged-node.js'
 import { printResult, type Run } from './costs.js'
 import type { Histories } from './histories.js'
@@ -12,11 +12,11 @@ import type { Histories } from './histories.js'
 const USERS = ['admin', 'local', 'regional']
 const IMPORT_ROWS = 50_000
 const IMPORT_FIRST_ADDRESS = 0xc612_0001
-const REPEATS = 21
+const REPEATS = 30
 
 type Headers = Record<string, string>
 
-/** @returns the median milliseconds of each case */
+/** @returns the CPU milliseconds of a page, for each case */
 export async function measurePages(histories: Histories, run: Run): Promise<Map<string, number>> {
   return histories.withCopy(await histories.indexedDirectory(run.changes), async data => {
     const node = await AgedNode.start(data, run.build)
@@ -24,7 +24,7 @@ export async function measurePages(histories: Histories, run: Run): Promise<Map<
     const measureUsers = async (when: string): Promise<void> => {
       await node.indexed()
       for (const user of USERS) {
-        const ms = await timePage(node.daemon.url, await signIn(node, user))
+        const ms = await timePage(node, await signIn(node, user))
         times.set(`${user}${when}`, ms)
         printResult(run, `${ms.toFixed(1)} ms for ${user}${when}`)
       }
@@ -43,15 +43,16 @@ async function signIn({ daemon }: AgedNode, username: string): Promise<Headers> 
   return { authorization: `Bearer ${(login.body as { access_token: string }).access_token}` }
 }
 
-async function timePage(url: string, headers: Headers): Promise<number> {
-  const times: number[] = []
-  for (let n = 0; n < REPEATS; n++) {
-    const startedMs = performance.now()
-    const { status } = await call(url, '/api/v1/actions', { headers })
-    if (status !== 200) throw new Error(`A page of actions gave ${status}`)
-    times.push(performance.now() - startedMs)
+async function timePage({ daemon }: AgedNode, headers: Headers): Promise<number> {
+  const readPages = async (count: number): Promise<number> => {
+    for (let n = 0; n < count; n++) {
+      const { status } = await call(daemon.url, '/api/v1/actions', { headers })
+      if (status !== 200) throw new Error(`A page of actions gave ${status}`)
+    }
+    return processorSecondsOf(daemon.pid)
   }
-  return median(times)
+  const warmSeconds = await readPages(REPEATS)
+  return (((await readPages(REPEATS)) - warmSeconds) * 1000) / REPEATS
 }
 
 async function importAddresses(node: AgedNode): Promise<void> {
