@@ -20,7 +20,7 @@ const KINDS = 4
 /** The number of size classes (see `spanClass`) reserved for each VRF and family; 0 to 128 are used. */
 const CLASSES_PER_FAMILY = 256
 /** The family's number (4 or 6) is used as an index, so each VRF has space for 8. */
-const CLASSES_PER_VRF = 8 * CLASSES_PER_FAMILY
+export const CLASSES_PER_VRF = 8 * CLASSES_PER_FAMILY
 const IPV4_BYTES = 4
 
 /** An address space; addresses are unique only within a VRF. */

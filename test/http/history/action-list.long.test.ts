@@ -175,3 +175,34 @@ t.test('a member learns nothing about the hidden part of an action', async t => 
   t.notMatch(JSON.stringify(await rows('anna')), /secret|import|10\.1\.|127\.0\.0\.1|grant/i)
   t.match(JSON.stringify(await rows('admin')), /Gave anna the level manage.*Signed in/)
 })
+
+t.test("a member's actions have all her changes, however many hidden ones lie between", async t => {
+  const { admin, get, rows, network, allocate, grant } = await start(t)
+  await admin('POST', '/vrfs', { name: 'lab' })
+  const hidden = await network('10.1.0.0/16', 'secret')
+  const [own, leaving] = [await network('10.2.0.0/24', ''), await network('10.2.1.0/24', '')]
+  const six = await network('2001:db8::/64', '')
+  await grant('10.2.0.0/16')
+  await grant('2001:db8::/48')
+  const allocateAll = async (n: number): Promise<void> => {
+    await allocate(own, `10.2.0.${n}`, `own-${n}`)
+    await allocate(six, `2001:db8::${n}`, `six-${n}`)
+    await admin('POST', '/allocations', { network_id: hidden })
+  }
+  const expectAll = async (): Promise<void> => {
+    const { data }: Api.OfficeAuditLog = await get('anna', '/changes')
+    t.same(
+      (await rows('anna')).flatMap(row => Array(row.change_count).fill(row.revision)),
+      data.map(({ revision }) => revision),
+    )
+  }
+  await allocate(leaving, '10.2.1.1', 'leaves')
+  await allocateAll(1)
+  await admin('POST', `/networks/${leaving}/move`, { vrf: 'lab' })
+  await expectAll()
+  // The index gives up scanning within these changes, and collects the places of her scope instead.
+  const steps = Array.from({ length: 100 }, () => ({ allocate: { network_id: hidden } }))
+  await admin('POST', '/transactions', { steps })
+  await allocateAll(2)
+  await expectAll()
+})

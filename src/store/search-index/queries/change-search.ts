@@ -23,11 +23,10 @@ import {
   sampleLimitsOf,
   sampleRevisions,
 } from './revision-samples.js'
+import { ScanTooLong, ScopeCandidates } from './scope-candidates.js'
 
 /** Maximum rows counted to estimate selectivity. */
 const ESTIMATE_MAX = 5000
-/** If a scope has more places than this, scanning history fills a page sooner than sorting them. */
-const SCOPE_PLACES_MAX = 200_000
 const NO_RESULTS: FoundIds = { ids: [], total: 0, totalIsExact: true }
 
 /** A half-open range of history positions. */
@@ -53,6 +52,7 @@ export class ChangeSearch {
   readonly #nextChangeTime: Statement<[number], [position: number, timeMs: number]>
   readonly #sizeClasses: (space: VrfAndFamily) => number[]
   readonly #pinned: PinnedConditions
+  readonly #scopeCandidates: ScopeCandidates
   #isShown: (position: number) => boolean = () => false
 
   constructor(db: Database) {
@@ -60,6 +60,7 @@ export class ChangeSearch {
     this.#pinned = new PinnedConditions(db)
     db.function('is_shown', position => Number(this.#isShown(Number(position))))
     this.#sizeClasses = prepareSizeClassLookup(db, 'places')
+    this.#scopeCandidates = new ScopeCandidates(db, this.#pinned, this.#sizeClasses)
     this.#code = db.prepare('SELECT code FROM names WHERE name = ?').pluck() as Statement<
       [string],
       number
@@ -114,21 +115,31 @@ export class ChangeSearch {
     this.#isShown = history.isShown
     const { scope, ...filter } = query
     this.#pinned.clear()
-    const inScope = (scope ? this.#scopeCandidates(scope) : []).map(each => this.#pinned.pin(each))
     const asked = this.#conditions(filter).map(each => this.#pinned.pin(each))
-    const searchOf = (ranges: Range[], driver: Condition | null, conditions: Condition[]) => {
-      if (conditions.some(({ arms }) => arms.length === 0)) return () => []
-      const streamOf = this.#streamsOf(driver, conditions, scope)
-      return (range: Range) => matchesOf(overlapsOf(ranges, range).map(streamOf), history.tick)
-    }
-    const retained = { from: history.after + 1, before: Number.MAX_SAFE_INTEGER }
     const ofKind = shown === null ? [] : [this.#actionCondition(shown)]
-    const all = [...asked, ...inScope]
-    const hasNoMatch = all.some(({ arms }) => arms.length === 0)
-    const driver = hasNoMatch ? null : this.#mostSelective(all, retained)
+    const retained = { from: history.after + 1, before: Number.MAX_SAFE_INTEGER }
+    let inScope = scope ? this.#scopeCandidates.scanned(scope, history.tick) : null
+    const searchOf = (ranges: Range[], own: Condition[], mayDrive: boolean): RangeSearch => {
+      if (own.some(({ arms }) => arms.length === 0)) return () => []
+      const streamsByScope = new Map<Condition | null, (range: Range) => CandidateQuery>()
+      const streamsIn = (range: Range): CandidateQuery[] => {
+        let streamOf = streamsByScope.get(inScope)
+        if (streamOf === undefined) {
+          const all = inScope === null ? own : [...own, inScope]
+          const driver = mayDrive ? this.#mostSelective(all, retained) : inScope
+          streamOf = this.#streamsOf(driver, all, scope)
+          streamsByScope.set(inScope, streamOf)
+        }
+        return overlapsOf(ranges, range).map(streamOf)
+      }
+      const stopScanning = (): void => {
+        if (scope && inScope) inScope = this.#scopeCandidates.afterLongScan(scope, inScope)
+      }
+      return range => resumingMatches(range, streamsIn, stopScanning, history.tick)
+    }
     return {
-      matching: searchOf(this.#ranges(query, history.after), driver, all),
-      whole: searchOf([retained], inScope[0] ?? null, [...ofKind, ...inScope]),
+      matching: searchOf(this.#ranges(query, history.after), asked, true),
+      whole: searchOf([retained], ofKind, false),
     }
   }
 
@@ -210,39 +221,9 @@ export class ChangeSearch {
       conditions.push(
         placesCondition([sql('SELECT position FROM losses WHERE host = ?', query.lost)]),
       )
-    if (query.scope !== undefined && address === null && query.lost === undefined)
-      conditions.push(...this.#scopeCandidates(query.scope))
-    return conditions
-  }
-
-  /** Spares reading the changes that cannot be in the scope. `is_shown` decides about the rest. */
-  #scopeCandidates({ vrfIds, cidrs }: Visible): Condition[] {
-    const classes = [...vrfIds, ...cidrs.keys()].flatMap(vrfId =>
-      ([4, 6] as const).flatMap(family =>
-        this.#sizeClasses({ vrfId, family }).map(size => [size, vrfId, family]),
-      ),
-    )
-    const sites = `scope_spans s CROSS JOIN sites ON sites.space = s.space AND sites.first BETWEEN s.first AND s.last`
-    // What has left for another VRF took its places along.
-    const earlier = (moves: string, action: string) => `SELECT earlier.position FROM ${moves}
-      CROSS JOIN places moved ON moved.position = audit.position
-      CROSS JOIN places earlier ON earlier.class = moved.class AND earlier.first = moved.first
-      WHERE action IN (${this.#codes([action])})`
-    const all = [
-      `SELECT position FROM json_each('${JSON.stringify(classes)}') size
-        CROSS JOIN scope_spans s ON s.space = size.value ->> 1 AND s.family = size.value ->> 2
-        CROSS JOIN places ON class = size.value ->> 0
-          AND places.first BETWEEN substr(s.first, 2) AND substr(s.last, 2)`,
-      `SELECT position FROM ${sites}`,
-      earlier(`${sites} CROSS JOIN audit ON audit.position = sites.position`, 'allocation.moved'),
-      // A reservation's images name no VRF, so its moves have no site. Those of others count towards
-      // SCOPE_PLACES_MAX, which bounds them.
-      earlier('audit INDEXED BY audit_by_action', 'reservation.moved'),
-    ].join(' UNION ALL ')
-    const count = this.#db.prepare(`SELECT count(*) FROM (${all} LIMIT ${SCOPE_PLACES_MAX})`)
-    if (count.pluck().get() === SCOPE_PLACES_MAX) return []
-    const arm = sql(`SELECT position FROM audit WHERE position IN (${all})`)
-    return [{ ...placesCondition([sql(all)]), arms: [arm] }]
+    const isInScope = query.scope !== undefined && address === null && query.lost === undefined
+    const candidates = isInScope ? this.#scopeCandidates.collected(query.scope) : null
+    return candidates === null ? conditions : [...conditions, candidates]
   }
 
   #actionCondition(actions: readonly string[]): Condition {
@@ -331,6 +312,27 @@ export class ChangeSearch {
       statement,
       values: [...checked, ...arms.flatMap(arm => [...arm.values, from, before])],
     })
+  }
+}
+
+/** Yields each match once, and continues where it was if a scan of the scope has to be replaced. */
+function* resumingMatches(
+  range: Range,
+  streamsIn: (range: Range) => CandidateQuery[],
+  stopScanning: () => void,
+  tick: CancellationCheck,
+): Generator<Match> {
+  for (let { before } = range; ; stopScanning()) {
+    try {
+      for (const match of matchesOf(streamsIn({ from: range.from, before }), tick)) {
+        if (match[0] === before) continue
+        before = match[0]
+        yield match
+      }
+      return
+    } catch (error) {
+      if (!(error instanceof ScanTooLong)) throw error
+    }
   }
 }
 

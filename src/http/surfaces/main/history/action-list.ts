@@ -1,7 +1,6 @@
 // GET /api/v1/actions: the history with one row for each action, as the console and `ipam history` show it.
 import { type Static, Type } from '@sinclair/typebox'
 import type { Change } from '../../../../ledger/index.js'
-import { becauseIt } from '../../../../lib/index.js'
 import {
   type Action,
   type ChangeQuery,
@@ -10,7 +9,6 @@ import {
   readActions,
   ServiceRefused,
 } from '../../../../service/index.js'
-import { invalidValueError } from '../../../answer/api-error.js'
 import { noExtraFields } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
 import { withSignal } from '../../../call-signal.js'
@@ -24,6 +22,7 @@ import { vrfHistoryFilter } from '../../../lists/address-changes.js'
 import { counted } from '../../../memory/budgeted-reads.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { ErrorBody } from '../schemas.js'
+import { revisionOf } from './revision-parameter.js'
 
 const LIMIT = 50
 const LIMIT_MAX = 200
@@ -83,9 +82,7 @@ const getAction = defineRoute({
     404: { description: 'The revision has no change that you may see.', schema: ErrorBody },
   },
   handle: async call => {
-    const text = call.param('revision')
-    const revision = /^[1-9]\d{0,14}$/.test(text) ? Number(text) : null
-    if (revision === null) throw invalidValueError('revision', text, becauseIt('whole-number'))
+    const revision = revisionOf(call)
     const bounds = { after_revision: revision - 1, before_revision: revision + 1, limit: 1 }
     const [row] = revision > REVISION_MAX ? [] : (await readRows(call, bounds)).rows
     if (row === undefined) throw new ServiceRefused({ code: 'change-not-found', revision })
@@ -102,7 +99,8 @@ async function readRows(
   await call.awaitRead()
   // Those who may read /api/audit-logs get all of it here too.
   const readsAll = call.access.rights?.permits('update') ?? false
-  const shown = readsAll ? null : shownActions
+  // A scope contains only changes that /api/v1 shows.
+  const shown = readsAll || call.access.visibility !== null ? null : shownActions
   const actions = shown?.filter(each => asked.actions?.includes(each) ?? true) ?? asked.actions
   const vrfFilter = vrfHistoryFilter(call, filters.vrf)
   const query = { ...asked, ...vrfFilter, actions, shown, fromRevision: after + 1, limit }
