@@ -391,7 +391,7 @@ const counters: readonly (readonly [RegExp, string])[] = [
 
 function comparable({ status, headers, text }: Reply): string {
   const shown = Object.entries(headers).filter(([name]) =>
-    /^(link|location|x-total|ipam-(?!revision))/.test(name),
+    /^(link|location|x-total|ipam-(?!(action-)?revision))/.test(name),
   )
   const answer = `${status} ${JSON.stringify(shown)} ${text}`
   return counters.reduce((masked, [pattern, mask]) => masked.replaceAll(pattern, mask), answer)
