@@ -249,7 +249,7 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     t.match(await row(page, 'laptop').textContent(), 'DHCP lease')
     await visit('history')
     await row(page, 'switched off DHCP in 10.0.0.0/24').getByText('Laptops').waitFor()
-    await row(page, 'made static DHCP lease 10.0.0.101').waitFor()
+    await row(page, 'made static address 10.0.0.101').waitFor()
     await row(page, 'changed address 10.0.0.101').first().getByText('30 days').waitFor()
     await row(page, 'leased address 10.0.0.100').waitFor()
     t.match(await row(page, 'changed DHCP in 10.0.0.0/24').textContent(), /Domain +lab\.example/)

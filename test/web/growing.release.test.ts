@@ -116,7 +116,7 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
       .getByText(new RegExp(`^gave .+ on ${LARGE}`))
       .waitFor()
     await button(page, 'Undo').click()
-    await row(page, `resized network ${LARGE}`).nth(2).waitFor()
+    await row(page, `undid “resized network ${SMALL}`).nth(2).waitFor()
     t.strictSame(await state(), before)
   })
 

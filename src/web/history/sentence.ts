@@ -156,7 +156,9 @@ function deed({
   subject,
   alias,
 }: Pick<Fields, 'verb' | 'kind' | 'subject' | 'alias'>): Sentence {
-  const name = subject ?? (kind === 'scope' ? t('dhcpAllNetworks') : undefined)
+  // The console writes a range with a dash, and the node with a hyphen.
+  const written = kind === 'range' ? subject?.replace('-', '–') : subject
+  const name = written ?? (kind === 'scope' ? t('dhcpAllNetworks') : undefined)
   return { verb: t(verbTexts[verb]), kind: t(kindTexts[kind].one), name, alias }
 }
 

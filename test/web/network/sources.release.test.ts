@@ -68,8 +68,10 @@ t.test("a source's entries and runs", { skip: noBrowser }, async t => {
     .first()
     .click()
   await page.locator('.deeds li', { hasText: '10.1.0.6' }).getByText('Missing').waitFor()
-  await page.getByRole('link', { name: 'Open the import' }).waitFor()
-  await page.getByRole('link', { name: 'created import source git' }).click()
+  await page.getByRole('button', { name: 'Undo' }).click()
+  // The whole run would be undone, so the console asks first.
+  await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click()
+  await page.getByRole('link', { name: 'ran import source git' }).last().click()
   await page.getByText('Expected interval 1 hour').waitFor()
 
   // A source is overdue only after five minutes, so the node's answer is changed on its way.
