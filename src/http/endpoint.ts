@@ -25,7 +25,7 @@ import {
   type QueryParser,
 } from './request/query.js'
 import type { Shown } from './request/read-only-fields.js'
-import { beginAction, applyRequestTimeout } from './request/request-headers.js'
+import { applyRequestTimeout, beginAction } from './request/request-headers.js'
 import { retryWithPastExpiry } from './request/retries.js'
 import { SafetyParameters } from './request/safety-parameters.js'
 import { type Answer, answerOf, type Route } from './route.js'

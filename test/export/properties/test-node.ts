@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { makeApiToken, systemRandom } from '../../../src/auth/index.js'
 import type { SubmitContext } from '../../../src/gateway/index.js'
-import { COMMAND_VERSION, type Command } from '../../../src/ledger/index.js'
+import { type ActionLink, COMMAND_VERSION, type Command } from '../../../src/ledger/index.js'
 import { createStateFolder } from '../../../src/store/directory-layout.js'
 import { Harness, type Reply } from '../../http/harness.js'
 import type { EndState } from '../../ledger/walk/walk.js'
@@ -115,6 +115,11 @@ export class TestNode {
 
   runAsUser(command: Command): void {
     this.run(command, this.#context)
+  }
+
+  /** Like `runAsUser`, but a refusal is no error. */
+  tryAsUser(command: Command, action?: ActionLink): void {
+    this.gateway.apply(command, this.#context && { ...this.#context, action })
   }
 
   async close(): Promise<void> {
