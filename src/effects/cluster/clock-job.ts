@@ -181,6 +181,9 @@ export class ClockJob {
       termState.hasRecordedDowntime = true
       await this.#compare(termState, clusterTime, clockReading)
     }
+    // The outage that caused a downtime often shows only now. If it waited for the next poll, its pause would begin
+    // after an `ipam clock count` that was sent as soon as the node was ready.
+    await this.#outages.record(reading()?.outages ?? [], this.#now())
   }
 
   #owesBriefDowntime(termState: TermState, { briefStandstillMs }: ClockReading): boolean {
