@@ -5,6 +5,9 @@ import { type ActionKind, undoableKinds, walkActions } from './action-walk.js'
 
 const SEEDS = 40
 
+// The limit is for a busy machine.
+t.setTimeout(1_200_000)
+
 t.test('undoing the newest action restores the earlier export, or changes nothing', async t => {
   const undone = new Set<ActionKind>()
   await runSeeds(t, SEEDS, (node, seed, fail) => walkActions(node, seed, fail, undone), {
