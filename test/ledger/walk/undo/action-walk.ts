@@ -156,12 +156,12 @@ function differencesOf(
   const missing = without(expected, textsOf(found))
   const added = without(found, textsOf(expected))
   if (missing.length !== added.length) {
-    const field = `its ${(missing[0] ?? added[0])?.type} entries`
+    const field = `its ${(missing[0] ?? added[0])?.entry} entries`
     return [{ field, text: `lacks ${JSON.stringify(missing)}, has ${JSON.stringify(added)}` }]
   }
   return missing.flatMap((entry, at) =>
     differences(entry, added[at]).map(one => ({
-      field: `${entry.type} ${one.path[0]}`,
+      field: `${entry.entry} ${one.path[0]}`,
       text: `${differenceText(one)} in ${JSON.stringify(entry)}`,
     })),
   )
