@@ -70,7 +70,7 @@ export class TestNode {
     this.#context = this.gateway.submitsAsked.at(-1)?.context
   }
 
-  call(method: string, path: string, body?: object): Promise<Reply> {
+  call(method: string, path: string, body?: object | string): Promise<Reply> {
     return this.harness.call(method, path, body, this.#headers)
   }
 

@@ -119,6 +119,7 @@ const undone: { readonly [name: string]: readonly [before: readonly Command[], c
     'making all addresses usable': [[], editNetwork({ allUsable: true })],
     'naming a VLAN': [vlan30, editNetwork({ vlanClaimId: 1 })],
     'leaving a VLAN': [inVlan30, editNetwork({ vlanId: 31 })],
+    'releasing a VLAN that a network has': [inVlan30, { type: 'number.release', ...vlan }],
     "a VLAN's new number": [
       inVlan30,
       { type: 'number.update', ...vlan, set: { value: '31', tags: ['x'] } },

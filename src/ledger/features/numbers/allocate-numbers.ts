@@ -43,8 +43,9 @@ export function allocateNumber(
   if (refused !== null) return refused
   const merged = changeDetails(context, null, command.details, pool.kind)
   if (isFailure(merged)) return merged
+  const former = formerClaimOf(context, command, { poolId: pool.id, value })
   const number: NumberClaim = {
-    id: context.rows.nextId('number'),
+    id: former?.id ?? context.rows.nextId('number'),
     poolId: pool.id,
     value,
     description: command.description,
@@ -58,11 +59,23 @@ export function allocateNumber(
     creatorId: context.creatorId,
     ...heldBy(command.holder),
   }
-  context.rows.insertNumberClaim(number)
+  if (former === null) context.rows.insertNumberClaim(number)
+  else context.rows.updateNumberClaim(number)
   context.numbers.claim(pool, value)
   if (command.value !== null) warnOfVrfUse(context, 'number-used-by-vrf', pool, value)
-  context.record('number.allocated', 'number', number.id, null, numberImage(number, pool))
+  const before = former && numberImage(former, pool)
+  context.record('number.allocated', 'number', number.id, before, numberImage(number, pool))
   return answer({ type: 'number', number, pool })
+}
+
+/** The released claim that an undo brings back; null if it was pruned or was another number. */
+function formerClaimOf(
+  { rows, isUndo }: CommandContext,
+  { formerId }: Command<'number.allocate'>,
+  { poolId, value }: Pick<NumberClaim, 'poolId' | 'value'>,
+): NumberClaim | null {
+  const former = isUndo && formerId !== undefined ? rows.releasedNumberClaim(formerId) : null
+  return former?.poolId === poolId && former.value === value ? former : null
 }
 
 /** null unless the holder has a number of the pool already. */

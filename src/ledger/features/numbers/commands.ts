@@ -3,6 +3,7 @@
 import { createDetailsField, detailChanges } from '../../core/catalogue/details.js'
 import { command, since } from '../../declarations/command.js'
 import {
+  ACTION_UNDO_VERSION,
   ENDING_VERSION,
   HOLDER_VERSION,
   MODEL_VERSION,
@@ -55,6 +56,8 @@ export const numberCommands = {
     holder: since(HOLDER_VERSION, optional(text)),
     /** Refuses a `value` that a VRF uses, instead of warning. */
     unlessUsed: since(VRF_NUMBERS_VERSION, optional(flag)),
+    /** In an undo, the released claim whose id the number gets again. Networks are linked to their VLAN by that id. */
+    formerId: since(ACTION_UNDO_VERSION, optional(number)),
   }).asStep(3),
   /** The number must be allocated. */
   'number.update': command(200, 8, 'update', {

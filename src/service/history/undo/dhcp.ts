@@ -3,6 +3,7 @@
 
 import {
   cidrContains,
+  type DhcpScope,
   dhcpOf,
   dhcpOfImage,
   type Image,
@@ -36,8 +37,10 @@ export function undoScopeAndEdit(change: NetChange): readonly UndoStep[] | strin
   const old = before && dhcpOfImage(before)
   const now = after && dhcpOfImage(after)
   // An added setting that the old scope lacked would stay as it is now, if it were left unsaid.
+  // A scope that is created again would get the default of a new scope.
+  const mayOmit = (key: keyof DhcpScope): boolean => now !== null && now[key] === undefined
   const scope = old && {
-    ...scopeFrom(one => (now?.[one.key] === undefined ? old[one.key] : settingIn(old, one))),
+    ...scopeFrom(one => (mayOmit(one.key) ? old[one.key] : settingIn(old, one))),
     boot: bootToRestore(old.boot, now?.boot ?? null),
   }
   const target = { networkId, ifRevision }

@@ -11,7 +11,7 @@ import type {
   MentionedAs,
   TransactionStep,
 } from '../../../ledger/index.js'
-import { REVERSAL_VERSION } from '../../../ledger/index.js'
+import { ACTION_UNDO_VERSION, REVERSAL_VERSION } from '../../../ledger/index.js'
 import { because, becauseIt, isMarkedHidden, routeValuesIn, type Why } from '../../../lib/index.js'
 import { createdKindOf, undoCreation } from './creations.js'
 import { leaseObstacleOf, undoScopeAndEdit } from './dhcp.js'
@@ -79,7 +79,7 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
     case 'reservation':
       return undoReservation(change, context)
     case 'number':
-      return undoNumber(change)
+      return undoNumber(change, context)
     case 'zone':
       return undoZone(change, context.nameOf)
     case 'record':
@@ -250,7 +250,7 @@ export function keepAgain(image: Image, networkId: number): TransactionStep {
   }
 }
 
-function undoNumber(change: NetChange): readonly UndoStep[] | Why {
+function undoNumber(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
   const { revision, before, after } = change
   if (isAllocated(before) && isAllocated(after)) return asUpdateSteps([undoNumberEdit(change)])
   if (isAllocated(before) === isAllocated(after))
@@ -270,6 +270,7 @@ function undoNumber(change: NetChange): readonly UndoStep[] | Why {
   const optionalFields = {
     ...(holder !== undefined && { holder: String(holder) }),
     ...(name !== null && { name }),
+    ...(context.version >= ACTION_UNDO_VERSION && { formerId: change.id }),
     ...(tags !== undefined && { details: { title, tags, customFields } as DetailChanges }),
   }
   const command = { type: 'number.allocate', pool, value, ...fields, ...optionalFields } as const

@@ -9,7 +9,6 @@ import type { Fields, TestNode } from '../../../export/properties/test-node.js'
 import { seededRandom } from '../../../support/seeded-random.js'
 import { Draw } from '../draw.js'
 import { drawCommand } from '../generators.js'
-import { drawImport } from './undo-mix.js'
 
 /** The commands whose action can be undone. */
 const undoableTypes = [
@@ -78,17 +77,17 @@ export async function walkActions(
   const kinds = [...undoableKinds, ...Array<ActionKind>(8).fill('several requests')]
     .map(kind => ({ kind, order: random() }))
     .sort((a, b) => a.order - b.order)
-  let before = await node.entries()
+  let before = await exportOf(node)
   for (const { kind } of kinds) {
-    const types = act(node, newDraw, kind)
+    const types = kind === 'import' ? await importFile(node, newDraw()) : act(node, newDraw, kind)
     if (types.length === 0) continue
-    const after = await node.entries()
+    const after = await exportOf(node)
     if (random() < KEPT_RATE) {
       before = after
       continue
     }
     const isUndone = await undoNewestAction(node, what => fail(`${kind}: ${what}`, types.join()))
-    const now = await node.entries()
+    const now = await exportOf(node)
     const verb = isUndone ? 'undone' : 'refused'
     for (const { field, text } of differencesOf(isUndone ? before : after, now))
       fail(`${kind} was ${verb}, and the export differs in ${field}`, `${types}: ${text}`)
@@ -98,7 +97,7 @@ export async function walkActions(
 }
 
 /** @returns the types of the commands that changed something */
-function act(node: TestNode, newDraw: () => Draw, kind: ActionKind): string[] {
+function act(node: TestNode, newDraw: () => Draw, kind: Exclude<ActionKind, 'import'>): string[] {
   const id = newDraw().uid()
   const attempt = (type: Command['type']): string[] => {
     for (let left = TRIES_MAX; left > 0; left--) {
@@ -112,11 +111,16 @@ function act(node: TestNode, newDraw: () => Draw, kind: ActionKind): string[] {
     return newDraw()
       .list(2, 5, () => newDraw().oneOf(...undoableTypes))
       .flatMap(attempt)
-  if (kind !== 'import') return attempt(kind)
-  const create = drawImport(newDraw())
+  return attempt(kind)
+}
+
+/** Imports new hosts, edits of existing ones, and a network. */
+async function importFile(node: TestNode, draw: Draw): Promise<string[]> {
+  const hosts = draw.list(2, 6, row => `${draw.ip()},imported-${row},from a file`)
+  const file = ['address,hostname,description', '10.77.0.0/24,,new', '10.77.0.5,new,', ...hosts]
+  const { json } = await node.call('POST', '/api/v1/imports?existing=update', file.join('\n'))
   const hasChanged = changes(node, () => {
-    node.tryAsUser(create)
-    node.tryAsUser({ type: 'import.apply', uid: create.uid })
+    node.tryAsUser({ type: 'import.apply', uid: String(json.id) })
     finishImports(node)
   })
   return hasChanged ? ['import'] : []
@@ -143,6 +147,14 @@ async function undoNewestAction(node: TestNode, fail: (what: string) => void): P
   if (status !== 200 && reads.chainHead().revision !== revision) fail('a refusal made changes')
   await nextTurn()
   return status === 200
+}
+
+/** Without holds. The holders of a shared address are a set, in which one that returns is listed last. */
+async function exportOf(node: TestNode): Promise<Fields[]> {
+  const entries = (await node.entries()).filter(({ entry }) => entry !== 'hold')
+  return entries.map(entry =>
+    entry.holders ? { ...entry, holders: entry.holders.toSorted() } : entry,
+  )
 }
 
 /** Entries are matched by what they are, because an object that returns with a new id may have another place in the file. */

@@ -87,7 +87,7 @@ const moves: readonly (readonly [weight: number, memberRate: number, move: Move]
   [3, 0, changeOfGrants],
   [4, 0, changeOfZone],
   [1, 0, changeOfDefinition],
-  [3, 0.6, drawImport],
+  [3, 0.6, newImport],
   [3, 0.6, undoOfImport],
   [8, 0.5, draw => drawCommand(draw, draw.oneOf(...OTHER_TYPES))],
 ]
@@ -291,7 +291,7 @@ function changeOfDefinition(draw: Draw): Command {
   return { type: 'custom-field.create', entityType: 'ip', fieldName: SETTING, ...terms }
 }
 
-export function drawImport(draw: Draw): Command<'import.create'> {
+function newImport(draw: Draw): Command {
   const host = (): ImportCommand => {
     const { customFields, hostname, tags } = hostFields(draw)
     const fields = { tags, facts: { customFields }, ...(hostname && { hostname }) }
