@@ -13,7 +13,7 @@ type Operation = { readonly parameters?: readonly { readonly required?: boolean 
 
 /** What describes a node or its caller and not the data, what is no JSON, history, and the second path of `/ipam`. */
 const NO_LIST =
-  /^\/$|health|livez|readyz|metrics|version|backup|watch|audit|changes|effects|session|cluster|decisions|^\/api\/v1\/ipam/
+  /^\/$|health|livez|readyz|metrics|version|backup|watch|audit|changes|actions|effects|session|cluster|decisions|^\/api\/v1\/ipam/
 /** What a list needs to be whole, or to leave out the writers' VRF. */
 const queries: { readonly [path: string]: string } = {
   '/api/v1/addresses': '?vrf=default',

@@ -553,6 +553,7 @@ export type Paths = {
         readonly before_revision?: number | undefined
         readonly after_revision?: number | undefined
         readonly limit?: number | undefined
+        readonly cursor?: string | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
         readonly min_revision?: number | undefined

@@ -128,11 +128,13 @@ export async function prepareSamples(server: CompanyServer): Promise<Samples> {
   })
   const change = await first('/api/core/object-changes/?limit=1')
   const { position } = await server.ask('GET', `/api/v1/record-set-changes?zones=${zone}`)
+  const { revision } = await first(`/api/v1/addresses/${host.ip}/history`)
   const paths = {
     ...others,
     ...same(host.ip, '/api/ips /api/v1/addresses'),
     ...same(numberOf(network), '/api/subnets /api/ipam/prefixes'),
     ...same(name, '/api/v1/teams /api/v1/sites /api/v1/number-pools'),
+    '/api/v1/actions': revision,
     '/api/v1/networks': network,
     '/api/v1/allocations': host.id,
     '/api/v1/ranges': range.id,
@@ -179,10 +181,7 @@ export async function prepareSamples(server: CompanyServer): Promise<Samples> {
     ...same('id', 'fields omit ordering'),
     ...same(100, 'vid vlan_vid vlan_id contains_vid /api/v1/vlans?value'),
     ...same(group.id, 'group_id vlan_group_id'),
-    ...same(
-      (await first(`/api/v1/addresses/${host.ip}/history`)).revision,
-      'revision before_revision',
-    ),
+    ...same(revision, 'revision before_revision action_of'),
     vrf: 'default',
     ...same('null', '/api/ipam/ip-addresses/?vrf /api/ipam/prefixes/?vrf /api/ipam/ip-ranges/?vrf'),
     '/api/ipam/ip-addresses/?role': 'loopback',

@@ -85,6 +85,7 @@ export async function openPagingWorld(): Promise<World> {
   return {
     server,
     requests: {
+      '/actions': under('/actions', '', '?entity_type=ip'),
       '/addresses': under('/addresses', '', '?sort=-hostname'),
       '/addresses/{ip}/history': under(`/addresses/${at(9)}/history`, '', '?at=now'),
       '/allocations': under('/allocations', '', '?sort=expires_at'),

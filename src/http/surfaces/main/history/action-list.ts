@@ -3,7 +3,6 @@ import { type Static, Type } from '@sinclair/typebox'
 import type { Change } from '../../../../ledger/index.js'
 import {
   type Action,
-  type ChangeQuery,
   changeSeenBy,
   readActionOffers,
   readActions,
@@ -19,6 +18,8 @@ import { withoutHiddenNetwork } from '../../../history/audit-logs-entry.js'
 import { actionHeadlineOf } from '../../../history/titles/action-title.js'
 import { Names } from '../../../history/titles/names.js'
 import { vrfHistoryFilter } from '../../../lists/address-changes.js'
+import { ChangeCursors } from '../../../lists/change-pages.js'
+import { cursorParameter } from '../../../lists/key-cursors.js'
 import { counted } from '../../../memory/budgeted-reads.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { ErrorBody } from '../schemas.js'
@@ -30,6 +31,8 @@ const LIMIT_MAX = 200
 const { user_id, action, entity_type, network, vrf, start_date, end_date } =
   auditLogFilters.properties
 
+const cursors = new ChangeCursors('actions')
+
 const ActionFilters = Type.Object({
   ...{ user_id, action, entity_type, network, vrf, start_date, end_date },
   before_revision: revisionParameter("The previous page's `next_before_revision`."),
@@ -37,6 +40,7 @@ const ActionFilters = Type.Object({
     'Only the actions with a change after this revision. An action that has grown is listed again, with the same `revision`.',
   ),
   limit: Type.Optional(Type.Integer({ minimum: 1, maximum: LIMIT_MAX, default: LIMIT })),
+  cursor: cursorParameter,
 })
 
 const ActionPage = Type.Object(
@@ -63,7 +67,8 @@ const listActions = defineRoute({
   handle: async (call, { query }) => {
     const { rows, nextBefore } = await readRows(call, query)
     const body = `{"actions":[${rows.join(',')}],"next_before_revision":${nextBefore}}`
-    return { status: 200, body }
+    const last = nextBefore === null ? null : { revision: nextBefore, n: 0 }
+    return { status: 200, body, headers: cursors.headers(call, last, query.limit ?? LIMIT) }
   },
 })
 
@@ -95,7 +100,7 @@ async function readRows(
   call: Call,
   { after_revision: after = 0, limit = LIMIT, ...filters }: Static<typeof ActionFilters>,
 ): Promise<{ readonly rows: readonly string[]; readonly nextBefore: number | null }> {
-  const asked: Omit<ChangeQuery, 'skip' | 'limit'> = changeQueryOf(filters)
+  const asked = cursors.narrow(changeQueryOf(filters), filters)
   await call.awaitRead()
   // Those who may read /api/audit-logs get all of it here too.
   const readsAll = call.access.rights?.permits('update') ?? false
