@@ -5,6 +5,7 @@
 import { PASSWORD } from '../subnet/office.js'
 import {
   type AccessClass,
+  about,
   all,
   allocate,
   ask,
@@ -333,6 +334,8 @@ const native: Classes = {
   search: list('search?q=web'),
   audit: list('audit'),
   listChanges: list('changes'),
+  listActions: list('actions'),
+  getAction: about('object', 'view')('GET actions/{revision}', undefined, newAddress),
   addressRelations: list('addresses/10.{k}.1.6/related'),
   hostHistory: list('host-history?q=web-{side}'),
   addressHistory: list('addresses/10.{k}.1.6/history'),

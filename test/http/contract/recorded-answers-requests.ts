@@ -124,6 +124,7 @@ async function askExamples(world: World, ids: Ids): Promise<void> {
     const field = idFields[route]
     if (field !== undefined) ids[path] = reply.json[field]
     if (route === 'bulkAllocations') ids['/api/v1/changes'] = String(reply.headers['ipam-revision'])
+    if (route === 'createRange') ids['/api/v1/actions'] = String(reply.headers['ipam-revision'])
     if (route === 'createShare') ids.share = reply.json.share_id
   }
 }
