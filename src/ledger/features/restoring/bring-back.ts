@@ -37,6 +37,7 @@ const rulesByKind: { readonly [Kind in StoredKind]: KindRules<Stored[Kind]> } = 
   allocation: { touches: allocationTouches },
   reservation: { touches: reservationTouches },
   network: { touches: networkTouches, relink: withCheckedVlan },
+  'absorbed-network': { touches: networkTouches, relink: withCheckedVlan },
   range: {},
   number: {},
   'number-pool': {},

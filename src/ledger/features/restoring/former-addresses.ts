@@ -7,7 +7,7 @@ import type { Reservation } from '../../core/claims/reservation.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Refused } from '../../core/decision.js'
 import { isDhcpLease } from '../../core/dhcp/leases.js'
-import type { Allocation, Network } from '../../core/entities.js'
+import type { Allocation } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import { oncePerCommand } from '../../core/read-budget.js'
 import { referencesTo } from '../../core/references/lookup.js'
@@ -80,15 +80,14 @@ export function laterOwnerOf(
   since: Moment,
 ): AddressOwner | null {
   const address = parseAddress(ip)
-  if (address === null || isInRestoredNetwork(subject, address)) return null
+  if (address === null || isFreed(subject, address)) return null
   const owner = ownerOfAddress(context, subject.vrfId, address)
   return owner !== null && isNewcomer(context, owner, since) ? owner : null
 }
 
-/** The restore of a network has its own check that all of its addresses are still free. */
-function isInRestoredNetwork({ entity, isRestored, old }: Subject, address: Address): boolean {
-  if (entity !== 'network' || !isRestored || old.family !== address.family) return false
-  return rangeContains(networkRange(old as Network), { first: address.value, last: address.value })
+function isFreed({ freed }: Subject, { family, value }: Address): boolean {
+  if (freed?.family !== family) return false
+  return rangeContains(networkRange(freed), { first: value, last: value })
 }
 
 function ownerOfAddress(

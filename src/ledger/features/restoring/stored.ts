@@ -9,6 +9,8 @@ export type Stored = {
   readonly allocation: Allocation
   readonly reservation: Reservation
   readonly network: Network
+  /** A network whose contents stayed in the plan, and which takes them back from the network around it. */
+  readonly 'absorbed-network': Network
   readonly range: Range
   readonly number: NumberClaim
   readonly 'number-pool': NumberPool

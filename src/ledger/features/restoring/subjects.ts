@@ -2,7 +2,7 @@
 import type { CommandContext } from '../../core/command-context.js'
 import { hostSettingsOf } from '../../core/dhcp/host.js'
 import { dhcpOf } from '../../core/dhcp/scope.js'
-import type { Allocation } from '../../core/entities.js'
+import type { Allocation, Network } from '../../core/entities.js'
 import type { ReferringEntity } from '../../core/references/stored-references.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import type { Family } from '../../space/address/family.js'
@@ -18,16 +18,18 @@ export type Subject = {
   /** The VRF in which its addresses have their meaning. */
   readonly vrfId: number
   readonly old: Fields
-  /** What it has now; empty if it is being brought back as a whole. */
+  /** The values that are in effect now: its own, or those of the network that has absorbed it. */
   readonly current: Fields
   /** False for a step, whose values the caller could also set directly. */
   readonly isRestored: boolean
   /** For an allocation: the host as it will be. */
   readonly host?: Allocation
+  /** For a network that returns only if all of its addresses are free, so that no value among them needs a check. */
+  readonly freed?: Network
 }
 
 type Step = Stored['step']
-type Target = Pick<Subject, 'entity' | 'host'> & {
+type Target = Pick<Subject, 'entity' | 'host' | 'freed'> & {
   readonly vrfId?: number | undefined
   readonly current?: object | null | undefined
 }
@@ -56,7 +58,14 @@ function targetOfStored(
   entity: Exclude<StoredKind, 'step'>,
   stored: Stored[StoredKind],
 ): Target {
-  if (entity !== 'allocation') return { entity, vrfId: (stored as { vrfId?: number }).vrfId }
+  if (entity === 'network' || entity === 'absorbed-network') {
+    const network = stored as Network
+    const { vrfId } = network
+    if (entity === 'network') return { entity, vrfId, freed: network }
+    const { exact, parent } = space.locate(vrfId, network)
+    return { entity: 'network', vrfId, current: (exact ?? parent)?.network }
+  }
+  if (entity !== 'allocation') return { entity }
   const ended = stored as Allocation
   const vrfId = space.nodeOfClaims(ended.networkId)?.network.vrfId ?? ended.vrfId
   return { entity, vrfId, host: { ...ended, vrfId, status: 'allocated' } }

@@ -102,7 +102,7 @@ function readFormers(
   if (merged.pool !== null || hasLostScope || stored.some(isInTheWay))
     return noWayBack(formatCidr(merged))
   stored.sort((a, b) => b.prefixLength - a.prefixLength || Number(b.first - a.first))
-  return bringBackAll(context, 'network', stored, { revision })
+  return bringBackAll(context, 'absorbed-network', stored, { revision })
 }
 
 /** The network has kept what its image leaves out. */

@@ -120,7 +120,7 @@ function takeBackContents(
   stored: Network,
   removal: NetworkRemoval,
 ): Refused | null {
-  const network = bringBack(context, 'network', stored, removal)
+  const network = bringBack(context, 'absorbed-network', stored, removal)
   if (isFailure(network)) return network
   const { id, vrfId } = network
   const plan =

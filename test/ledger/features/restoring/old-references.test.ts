@@ -5,7 +5,7 @@ import { deleteWithContents, undoDeletion } from '../../deletion-commands.js'
 import { rule, setScope } from '../../dhcp-scopes.js'
 import { Caller, grant, MIA, worldOfMembers } from '../../granted.js'
 import { reserve, updateSubnet } from '../../office.js'
-import { vrf } from '../../reshaping.js'
+import { merge, vrf } from '../../reshaping.js'
 import {
   allocate,
   expire,
@@ -130,6 +130,17 @@ t.test('a deleted network returns if other scopes name the new server too', asyn
   run(world, release(1), host('new', SERVER))
   t.equal(answerTo(world, undo), `${SERVER}: new (${SERVER})`)
   run(world, setScope(1, [], { dnsServers: [SERVER] }))
+  t.equal(answerTo(world, undo), 'ok')
+})
+
+t.test('a merge is not undone while a new host has the former gateway', async t => {
+  const world = company()
+  run(world, network('10.1.1.0/24', { holdHours: 0 }), updateSubnet(3, { gateway: '10.1.1.1' }))
+  run(world, updateSubnet(1, { gateway: '10.1.0.1' }), merge(1, 3))
+  const undo = { type: 'merge.undo', id: 1, ifRevision: null, revision: world.revision } as const
+  const laptop = world.allocation(host('laptop', '10.1.1.1'))
+  t.equal(answerTo(world, undo), '10.1.1.1: laptop (10.1.1.1)')
+  run(world, release(laptop.id))
   t.equal(answerTo(world, undo), 'ok')
 })
 
