@@ -308,3 +308,6 @@ export const OLD_REFERENCE_VERSION = 21
 
 /** From this version, one transaction can undo several revisions, and its refusal then lists all refused steps. */
 export const ACTION_UNDO_VERSION = 21
+
+/** From this version, a network that the undo of an import leaves in place keeps its imported reservations. */
+export const STAYING_RESERVATIONS_VERSION = 21

@@ -3,7 +3,9 @@
 import { checkRevision } from '../../core/checks.js'
 import { addressTaken, isUnheld } from '../../core/claims/address-holders.js'
 import { keep } from '../../core/claims/import-reservations.js'
+import { endsWithNetwork } from '../../core/claims/network-reservations.js'
 import type { Range } from '../../core/claims/range.js'
+import type { Reservation } from '../../core/claims/reservation.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, done } from '../../core/decision.js'
 import { checkDhcpOff } from '../../core/dhcp/dhcp-guards.js'
@@ -115,13 +117,35 @@ export function checkNetworkCanGo(
   }
   const ranges = rangesOf(node).filter(range => !isAsImported(range))
   const lastIds = took?.find(taken => taken.kind === 'contents')
-  const canHandBack = lastIds && node.parent && hasOnlyOlder(context, node, lastIds, ranges)
+  const leaving = reservationsAsImported(context, node, dependents)
+  const leavingIds = new Set(leaving.map(({ id }) => id))
+  const canHandBack =
+    lastIds && node.parent && hasOnlyOlder(context, node, lastIds, ranges, leavingIds)
   if (canHandBack) return null
   const taken = checkNoClaim(context, node, lastIds)
   if (taken !== null) return taken
-  const reservations = heldReservationCount(context, node)
+  const heldLeaving = leaving.filter(one => !endsWithNetwork(context, one))
+  const reservations = heldReservationCount(context, node) - heldLeaving.length
   if (liveClaims + reservations + ranges.length === 0) return null
   return networkInUse(context, network.id, liveClaims, reservations, ranges.length)
+}
+
+/** The reservations that wait for the network, and will be cancelled if it can go. */
+function reservationsAsImported(
+  context: CommandContext,
+  { network }: NetworkNode,
+  dependents: readonly RowUndoRecord[],
+): Reservation[] {
+  return dependents.flatMap(one => {
+    if (!('made' in one) || one.made !== 'reservation') return []
+    const found = context.rows.reservation(one.id)
+    if (found?.status !== 'active' || found.networkId !== network.id) return []
+    const revisions = { expected: one.revision, actual: found.revision }
+    const isAsImported =
+      one.revision === found.revision ||
+      isChangedBack(context, { entity: 'reservation', entityId: found.id }, revisions)
+    return isAsImported ? [found] : []
+  })
 }
 
 function rangesOf(node: NetworkNode): readonly Range[] {
@@ -137,6 +161,7 @@ function hasOnlyOlder(
   node: NetworkNode,
   lastIds: LastIds,
   ranges: readonly Range[],
+  leavingIds: ReadonlySet<number> = new Set(),
 ): boolean {
   const { network, range } = node
   const limit = CHANGES_PER_REVISION / 2
@@ -146,7 +171,9 @@ function hasOnlyOlder(
   return (
     claims.length + ranges.length + reservations.length < limit &&
     [...claims, ...ranges].every(({ id }) => id <= lastIds.allocationId) &&
-    reservations.every(one => one.id <= lastIds.reservationId || isUnheld(one))
+    reservations.every(
+      one => one.id <= lastIds.reservationId || isUnheld(one) || leavingIds.has(one.id),
+    )
   )
 }
 

@@ -1,4 +1,4 @@
-// Keeps the ranges, DHCP scope and parent of an imported network for as long as an undo cannot delete that network.
+// Keeps the ranges, reservations, DHCP scope and parent of an imported network while an undo cannot delete that network.
 // An undo runs backwards, so it reaches a range before it knows whether any host will remain in the network. The
 // range's undo record is therefore moved into that of its network, and both are decided together.
 // Import reservations wait in the same way. In a network that the import did not create, they wait for the end of the
@@ -7,7 +7,10 @@
 import { keeperOf, keptIn } from '../../core/claims/import-reservations.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Network } from '../../core/entities.js'
-import { UNDO_RESERVATIONS_VERSION } from '../../declarations/command-versions.js'
+import {
+  STAYING_RESERVATIONS_VERSION,
+  UNDO_RESERVATIONS_VERSION,
+} from '../../declarations/command-versions.js'
 import { type Import, type ImportPart, partId } from './entities.js'
 import { checkNetworkCanGo } from './give-back.js'
 import { refuseUngrantedStep } from './grants.js'
@@ -18,6 +21,9 @@ import type { RowUndoRecord, WhyKept } from './steps.js'
 type NetworkRecord = RowUndoRecord & { readonly made: 'network'; readonly id: number }
 type LoadedPart = { readonly part: ImportPart; readonly records: RowUndoRecord[] }
 type Owner = { readonly loaded: LoadedPart; readonly record: RowUndoRecord }
+
+/** Limits the size of a part. Further reservations are cancelled without waiting for their networks. */
+const PART_DEPENDENTS_MAX = 20_000
 
 export function standsForReservations({ wholeNetworkId }: RowUndoRecord): boolean {
   return wholeNetworkId !== undefined
@@ -39,6 +45,10 @@ function madeNetwork(record: RowUndoRecord): record is NetworkRecord {
   return 'made' in record && record.made === 'network'
 }
 
+function dependentCountOf({ records }: LoadedPart): number {
+  return records.reduce((sum, { dependents }) => sum + (dependents?.length ?? 0), 0)
+}
+
 /** Moves undo records to their networks during one batch. */
 export class Deferrals {
   readonly #partsByNetwork = new Map<number, LoadedPart>()
@@ -55,11 +65,13 @@ export class Deferrals {
     private readonly batch: LoadedPart,
   ) {}
 
-  /** @returns false unless the record is of a range or scope in a network that the same import created */
+  /** @returns false unless the record is of a range, reservation or scope in a network that the same import created */
   defer(record: RowUndoRecord): boolean {
     const network = record.isDeferred ? undefined : this.#networkOf(record)
     const owner = network && this.#recordThatMade(network)
     if (owner === undefined) return false
+    const isReservation = 'made' in record && record.made === 'reservation'
+    if (isReservation && dependentCountOf(owner.loaded) >= PART_DEPENDENTS_MAX) return false
     this.#addDependent(owner, { ...record, isDeferred: true })
     return true
   }
@@ -146,9 +158,13 @@ export class Deferrals {
   }
 
   #networkOf(record: RowUndoRecord): Network | undefined {
-    const { space, rows } = this.context
+    const { space, rows, version } = this.context
     if (!('made' in record)) return undefined
     if (record.made === 'scope') return space.node(record.id)?.network
+    if (record.made === 'reservation' && version >= STAYING_RESERVATIONS_VERSION) {
+      const found = rows.reservation(record.id)
+      return found?.status === 'active' ? space.node(found.networkId ?? 0)?.network : undefined
+    }
     const range = record.made === 'range' ? rows.ranges.byKey(record.id) : null
     return range === null ? undefined : space.node(range.networkId)?.network
   }
