@@ -70,8 +70,8 @@ export const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'undo',
-    description: 'revert a change listed by ipam history',
-    load: async io => (await import('./commands/history/history.js')).undoCommand(io),
+    description: 'revert an action listed by ipam history',
+    load: async io => (await import('./commands/history/undo.js')).undoCommand(io),
   },
   {
     name: 'range',

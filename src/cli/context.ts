@@ -64,6 +64,9 @@ export type Context = Omit<Connection, 'token' | 'tokenFile'> & {
 /** The commands that only read, and whose tables are better old than missing. */
 const READING_COMMANDS = ['who', 'list', 'show', 'stats', 'search', 'history', 'leases']
 
+/** The commands that can run for days. The writes of any other command are one action in the history. */
+const REPEATING_COMMANDS = ['scan']
+
 /** Options that take a value. The word after one of them is that value, not a command name. */
 export const VALUE_FLAGS: readonly string[] = [
   '--server',
@@ -137,8 +140,9 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
   const warnings = new WarningPrinter(io.stderr)
   const warn = (message: string): void => warnings.print(message)
   const onWarning = (warning: Api.Warning): void => warnings.receive(warning)
+  const actionId = REPEATING_COMMANDS.includes(command.name()) ? null : crypto.randomUUID()
   const client = new CommandClient(
-    { servers, token, tokenFile, ca, caOptionName: '--ca', failover, onWarning },
+    { servers, token, tokenFile, ca, caOptionName: '--ca', failover, actionId, onWarning },
     {
       rewordsErrors: isHumanReadable({ format }),
       advice: renews && chosen.members !== undefined ? otherMemberAdvice(connection) : null,

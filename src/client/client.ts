@@ -38,6 +38,8 @@ export type ClientOptions = {
   readonly ca?: string | null
   /** What the user calls `ca`, for the message about an untrusted certificate. */
   readonly caOptionName?: string
+  /** Sent as IPAM-Action-Id with every write, so that they are one action in the history, and have one undo. */
+  readonly actionId?: string | null
   /** Called for each warning in the answer to a write or a dry run. */
   readonly onWarning?: (warning: Api.Warning) => void
 }
@@ -257,11 +259,12 @@ export class Client {
 
   #headers(request: ApiRequest): Record<string, string> {
     const headers: Record<string, string> = { accept: 'application/json' }
-    const { tokenFile } = this.#options
+    const { tokenFile, actionId } = this.#options
     const token = tokenFile == null ? this.#options.token : readTokenFile(tokenFile)
     if (token != null) headers.authorization = `Bearer ${token}`
     if (request.method !== 'GET')
       headers['idempotency-key'] = request.idempotencyKey ?? crypto.randomUUID()
+    if (request.method !== 'GET' && actionId != null) headers['ipam-action-id'] = actionId
     if (request.requestTimeoutSeconds !== undefined)
       headers['request-timeout'] = String(request.requestTimeoutSeconds)
     if (request.body !== undefined) headers['content-type'] = 'application/json'

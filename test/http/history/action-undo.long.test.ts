@@ -1,6 +1,7 @@
 // POST /api/v1/actions/{revision}/undo: an action is undone completely or not at all.
 import type { Test } from 'tap'
 import { GatewayError } from '../../../src/gateway/index.js'
+import { ipam } from '../../support/command-line.js'
 import { RELEASED_VERSION } from '../../support/recording.js'
 import { t } from '../../support/tap.js'
 import { until } from '../../system/until.js'
@@ -219,6 +220,49 @@ t.test("an import's undo starts only if nothing stays, or the user accepts that"
   await reaches('undone')
   t.equal(await allocatedCount(), 1)
   t.has((await undo(revision)).json, { reason: 'already-undone' })
+})
+
+t.test("a copy's network that stays keeps its reservations", async t => {
+  const { undo, admin, network, allocate, runImports, gateway } = await start(t)
+  for (const cidr of ['10.1.1.0/24', '10.1.2.0/24']) {
+    const id = await network(cidr, 'source')
+    await admin('POST', '/reservations', { network_id: id, ip: cidr.replace('0/24', '9') })
+  }
+  const copy = { pairs: [1, 2].map(n => ({ from: `10.1.${n}.0/24`, to: `10.2.${n}.0/24` })) }
+  const { id } = await admin('POST', '/networks/copy', copy)
+  const reaches = (state: string) =>
+    until(state, async () => (await admin('GET', `/imports/${id}`)).state === state)
+  runImports()
+  await admin('POST', `/imports/${id}/apply`)
+  await reaches('applied')
+  const { revision } = gateway.store.reads.chainHead()
+  await allocate('10.2.1.0/24', '10.2.1.5', 'newcomer')
+  const counts = { deleted: { network: 1 }, released: { reservation: 1 } }
+  t.has((await undo(revision, SKIP)).json, { counts, skipped_count: 2 })
+  await reaches('undone')
+  const reserved = (await admin('GET', '/reservations')).map(({ ip }: Host) => ip)
+  t.strictSame(reserved.sort(), ['10.1.1.9', '10.1.2.9', '10.2.1.9'])
+})
+
+t.test('ipam undo undoes several revisions only if it is told to', async t => {
+  const { allocateMany, admin, allocatedCount, harness, tokens } = await start(t)
+  const environment = { IPAM_SERVER: harness.url, IPAM_API_TOKEN: tokens.admin }
+  const { hosts, revision } = await allocateMany(3, 'job')
+  const cli = (options: string, named = revision) =>
+    ipam(`undo ${named} ${options}`.trim().split(' '), environment)
+  const last = await allocateMany(1, 'job')
+  await allocateMany(1, 'job')
+  t.match(await cli(''), { code: 1, err: /--yes.*--only-revision/ })
+  t.match(await cli('--dry-run'), { code: 0, out: /would release 5 addresses/ })
+  t.match(await cli('--only-revision', last.revision), { code: 0 })
+  t.equal(await allocatedCount(), 4)
+  await admin('PATCH', `/allocations/${hosts[0]?.id}`, { location: 'other' })
+  const conflict = /10\.8\.0\.1: somebody has changed it since/
+  const refused = await cli('--yes')
+  t.match(refused, { code: 1, err: conflict })
+  t.match(refused.err, 'the other 3 objects, add --skip-conflicts')
+  t.match(await cli('--yes --skip-conflicts'), { code: 0, out: conflict })
+  t.equal(await allocatedCount(), 1)
 })
 
 t.test('until an upgrade is final, conflicts are skipped with the commands of old', async t => {

@@ -69,7 +69,7 @@ t.test("a site's deletion is one action, before and after its undo", async t => 
   await t.rejects(admin('GET', '/changes?group_by=revision&page=2'), /before_revision/)
 
   t.match((await cli(`undo ${revision} --dry-run`)).out, /: Deleted site Berlin .*and 46 more/s)
-  t.match((await cli(`undo ${revision}`)).out, /undone\. Site Berlin is restored\./)
+  t.match((await cli(`undo ${revision}`)).out, /undone: restored \d+ networks and \d+ addresses\./)
   t.same(await titles(2), ['Restored site Berlin', 'Deleted site Berlin'])
 })
 

@@ -15,7 +15,7 @@ export const actionColumns: readonly Column<Api.Action>[] = [
 ]
 
 /** Adds the number of changes, unless the title already gives the action's size. */
-function lineOf(action: Api.Action): string {
+export function lineOf(action: Api.Action): string {
   const { summary, title, change_count: count, change_count_is_minimum: isMinimum } = action
   const { code, fields } = title.undone ?? title
   const countsRows = (code === 'import' || code === 'source-run') && fields.count !== undefined

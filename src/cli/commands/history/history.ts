@@ -1,13 +1,10 @@
-// ipam history, undo: the latest actions, the changes of one action or address, the addresses of a MAC or name, and
-// taking an action back.
+// ipam history: the latest actions, the changes of one action or address, and the addresses of a MAC or name.
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
-import { escapeControls } from '../../../lib/index.js'
-import { type ConfirmOptions, checkOf, mayGoOn, withConfirmOptions } from '../../confirm.js'
-import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
+import { contextOf, type ProcessIo, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { named } from '../../named-argument.js'
-import { type Column, isHumanReadable, show, showList } from '../../output/output.js'
+import { type Column, isHumanReadable, showList } from '../../output/output.js'
 import { localTime, time } from '../../output/times.js'
 import { wholeNumber } from '../../parse.js'
 import { isUnknownRequest, nullIfValueRefused } from '../../refusal-kinds.js'
@@ -16,20 +13,12 @@ import { type Listed, readHistory } from './history-pages.js'
 import { changesOf } from './watch.js'
 
 const LIMIT = 20
-/** How far back an undo's preview looks without the search index. */
-const LIMIT_MAX = 1000
 /** More than one revision can have. */
-const REVISION_CHANGES_MAX = 5000
-const PREVIEW_LINES_MAX = 16
+export const REVISION_CHANGES_MAX = 5000
 
 type Row = Api.AuditEntry | Api.WatchEvent
 
 const timeOf = (row: Row) => ('time' in row ? row.time : row.timestamp)
-
-const isSummary = (row: Row): boolean => 'change_count' in row && row.change_count !== 1
-
-const summaryOf = ({ details, change_count: count = 1 }: Api.AuditEntry): string =>
-  count > 1 ? `${details} (${count} changes)` : details
 
 const columns: readonly Column<Row>[] = [
   { title: 'REVISION', value: row => row.revision },
@@ -130,7 +119,6 @@ type AuditQuery = {
   readonly limit?: number | undefined
   readonly since?: string | undefined
   readonly revision?: number
-  readonly group_by?: 'revision'
 }
 
 /** @returns null if the node refuses a value, or its search index is not ready; its plain list still works */
@@ -146,11 +134,11 @@ async function searchAudit(
 }
 
 /** Without its search index, or before its upgrade, a node cannot list actions. Its plain list of changes still works. */
-function nullIfNoActions(error: unknown): null {
+export function nullIfNoActions(error: unknown): null {
   return isUnknownRequest(error) ? null : nullIfSearchFailed(error)
 }
 
-async function readChangesOfAction(
+export async function readChangesOfAction(
   client: Client,
   revision: number,
   { since, limit }: Period,
@@ -169,7 +157,7 @@ function nullIfSearchFailed(error: unknown): null {
   return error instanceof RefusedError && error.status >= 500 ? null : nullIfValueRefused(error)
 }
 
-async function readRevision(
+export async function readRevision(
   client: Client,
   revision: number,
   { limit, since }: AuditQuery,
@@ -217,51 +205,4 @@ function readChanges(
   const request = { path: '/api/v1/addresses/{ip}/history', params: { ip }, query: { vrf } }
   const keeps = (row: Row): boolean => since === undefined || new Date(timeOf(row)) >= since
   return readHistory(client, request, { limit, keeps, isOrdered: true })
-}
-
-export function undoCommand(io: ProcessIo): Command {
-  const command = withConfirmOptions(withClientOptions(new Command('undo'))).argument(
-    '<revision>',
-    'from the first column of ipam history',
-    wholeNumber,
-  )
-  return command.action(async (revision: number, options: ConfirmOptions) => {
-    const { client, output } = contextOf(command, io)
-    const query = { revision, group_by: 'revision' } as const
-    const [action] = (isHumanReadable(output) && (await searchAudit(client, query))) || []
-    const preview = async () => {
-      const newestFirst =
-        action === undefined
-          ? await findAmongLatest(client, revision, { limit: LIMIT_MAX })
-          : await readRevision(client, revision, { limit: REVISION_CHANGES_MAX })
-      const changes = newestFirst.toReversed()
-      return { answer: { changes }, lines: undoLines(revision, changes, action) }
-    }
-    const path = '/api/v1/changes/{revision}/undo'
-    const request = { method: 'POST', path, params: { revision } } as const
-    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
-    const answer = await client.call(request)
-    const site =
-      action?.site === undefined ? '' : ` Site ${escapeControls(action.site)} is restored.`
-    await show(output, answer, () => `Revision ${revision} undone.${site}`)
-  })
-}
-
-function undoLines(
-  revision: number,
-  changes: readonly Row[],
-  action: Api.AuditEntry | undefined,
-): string[] {
-  const [first] = changes
-  if (first === undefined)
-    return [
-      `Revision ${revision} is not among the latest ${LIMIT_MAX} changes, so it cannot be shown.`,
-    ]
-  const more = changes.length - PREVIEW_LINES_MAX
-  const title = action !== undefined && isSummary(action) ? ` ${summaryOf(action)}` : ''
-  return [
-    `This would undo, if it can be undone, what ${first.user} did at ${localTime(timeOf(first))}:${title}`,
-    ...changes.slice(0, PREVIEW_LINES_MAX).map(({ details }) => `  ${details}`),
-    ...(more > 0 ? [`  and ${more} more`] : []),
-  ]
 }
