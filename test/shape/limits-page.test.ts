@@ -34,7 +34,7 @@ import * as webhooks from '../../src/ledger/features/webhooks/commands.js'
 import { IMPORT_BYTES_MAX } from '../../src/lib/import-size.js'
 import * as includes from '../../src/lib/includes/expansion.js'
 import { PDF_CAPS } from '../../src/reports/pdf.js'
-import { defaultServiceOptions } from '../../src/service/index.js'
+import { defaultServiceOptions, UNDO_CHANGES_MAX } from '../../src/service/index.js'
 import { projectRoot } from '../support/processes.js'
 import { t } from '../support/tap.js'
 
@@ -52,6 +52,7 @@ const expected: readonly (readonly [row: string, ...numbers: number[]])[] = [
   ['your own', COMMAND_ROWS_MAX],
   ['steps of a transaction', BULK_STEPS_MAX],
   ['changes of a transaction', TRANSACTION_ROWS_MAX],
+  ['changes in the [undo of an action]', UNDO_CHANGES_MAX],
   ['`hold_hours`', HOLD_HOURS_MAX],
   ['tags with a definition', catalogue.TAGS_MAX],
   ['custom fields with a definition', catalogue.CUSTOM_FIELDS_MAX],

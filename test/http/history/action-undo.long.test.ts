@@ -225,8 +225,8 @@ t.test("an import's undo starts only if nothing stays, or the user accepts that"
 t.test("a copy's network that stays keeps its reservations", async t => {
   const { undo, admin, network, allocate, runImports, gateway } = await start(t)
   for (const cidr of ['10.1.1.0/24', '10.1.2.0/24']) {
-    const id = await network(cidr, 'source')
-    await admin('POST', '/reservations', { network_id: id, ip: cidr.replace('0/24', '9') })
+    const reserve = { network_id: await network(cidr, 'source'), ip: cidr.replace('0/24', '9') }
+    await admin('POST', '/transactions', { steps: [{ reserve }] })
   }
   const copy = { pairs: [1, 2].map(n => ({ from: `10.1.${n}.0/24`, to: `10.2.${n}.0/24` })) }
   const { id } = await admin('POST', '/networks/copy', copy)

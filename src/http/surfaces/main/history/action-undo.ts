@@ -37,6 +37,9 @@ const CONFLICTS_LISTED_MAX = 100
 /** How often a request with one Idempotency-Key may be tried again after the ledger has refused it. */
 const ATTEMPTS_MAX = 8
 
+/** The kinds of object that a conflict names besides those of the audit log. A site's rename belongs to the cluster. */
+const NAMED_KINDS: ReadonlySet<string> = new Set(['cluster', 'tag', 'custom-field'])
+
 const causeFields = {
   code: Type.String({ description: '`row-changed-since`, or the code of an error.' }),
   message: Type.String(),
@@ -243,7 +246,10 @@ function conflictsError(
 function presentConflict(call: Call, { change, cause }: Conflict): UndoConflict {
   const named = { ...change, entityId: change.id }
   const resource = resourceOf(named)
-  const subject = subjectOf(named).subject ?? (change.after ?? change.before)?.name ?? resource
+  // Other kinds of object, such as tokens, have names that not every caller may read.
+  const hasPublicName = NAMED_KINDS.has(change.entity)
+  const name = hasPublicName ? (change.after ?? change.before)?.name : null
+  const subject = subjectOf(named).subject ?? name ?? resource
   return { resource, subject: String(subject), ...wordCause(call, cause) }
 }
 

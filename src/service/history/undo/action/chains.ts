@@ -9,14 +9,15 @@ import type { NetChange } from '../steps.js'
 /** An undo recreates these with a new id, so the steps for their earlier changes would not find them. */
 const RECREATED: ReadonlySet<Change['entity']> = new Set(['range', 'record', 'reservation'])
 
+const ENDED: ReadonlySet<unknown> = new Set(['released', 'expired', 'cancelled', 'converted'])
+
 export function objectKeyOf({ entity, id }: Pick<NetChange, 'entity' | 'id'>): string {
   return `${entity} ${id}`
 }
 
 /** Whether the object exists and has not been released, cancelled or the like. */
 export function isLive(image: Image | null): boolean {
-  if (image === null) return false
-  return image.status === undefined || image.status === 'allocated' || image.status === 'active'
+  return image !== null && !ENDED.has(image.status)
 }
 
 export class Chains {
