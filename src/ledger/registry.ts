@@ -160,7 +160,9 @@ export function isPreviewable({ type }: Pick<Command, 'type'>): boolean {
 
 /** The permission that a step needs. It depends only on the step's type, and is always one that a role can have. */
 export function permissionOfStep({ type }: Pick<TransactionStep, 'type'>): Permission {
-  return commandTable[type].needs as Permission
+  const { needs } = commandTable[type]
+  // Where a command needs less for the caller's own account, the step does not.
+  return typeof needs === 'function' ? 'admin' : (needs as Permission)
 }
 
 /** The permissions that the command needs. A bulk command or transaction needs one for each step, in step order. */

@@ -152,8 +152,8 @@ export const deletionRefusals = {
   'granted-since': {
     status: 409,
     english: ({ container }) =>
-      `Nothing was undone, because access to ${container} has been granted since. An admin must revoke that grant first.`,
-    chinese: '之后已授予对它的访问权限，未撤销任何内容',
+      `Nothing was undone, because a grant for ${container} has been added since. An admin must revoke it first.`,
+    chinese: '之后已为其添加授权，未撤销任何内容',
     fields: ({ container }) => ({ container }),
   },
   'no-way-back': {

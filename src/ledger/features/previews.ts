@@ -28,7 +28,6 @@ import {
 } from './networks/network-reshaping.js'
 import { checkBlockLength } from './pools/blocks.js'
 import { poolToDelete } from './pools/pools.js'
-import { teamToDelete } from './teams/teams.js'
 
 export type NetworkCommand =
   Command<`network.${'create' | 'resize' | 'split' | 'merge' | 'move' | 'delete'}`>
@@ -42,7 +41,6 @@ const FIRST_CHECKS = {
   'pool.delete': poolToDelete,
   'zone-key.delete': seenKey,
   'zone-key.revoke': keyToRevoke,
-  'team.delete': teamToDelete,
   'user.delete': userToDelete,
 } satisfies { readonly [Type in Command['type']]?: FirstCheck<Command<Type>> }
 

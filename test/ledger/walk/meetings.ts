@@ -116,6 +116,8 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   'grants follow': carrying,
   'addresses handed over': ['network.merge', 'network.delete'],
   'a served growth undone': ['transaction'],
+  'a creation undone': ['transaction'],
+  'a merge undone': ['transaction'],
   'carried zones went back': ['transaction'],
   'carried grants went back': ['transaction'],
   'carry-not-permitted': carrying,

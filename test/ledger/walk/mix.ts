@@ -13,6 +13,7 @@ import {
   type User,
 } from '../../../src/ledger/index.js'
 import { reservationLocator } from '../../../src/service/history/undo/reads.js'
+import { vrfLocator } from '../../../src/service/history/undo/reservations.js'
 import { undoReshaping } from '../../../src/service/history/undo/reshaping.js'
 import { type NetChange, undoStepsOf } from '../../../src/service/history/undo/steps.js'
 import { namer } from '../../../src/service/history/undo/zones.js'
@@ -210,6 +211,7 @@ function undoOfRecentChange(draw: Draw, amongLast = UNDONE_CHANGES_MAX): Command
   const view = { reads: draw.reads } as View
   const lookups = {
     networkIdOf: reservationLocator(view),
+    vrfOf: vrfLocator(view),
     nameOf: namer(view, [...changes.values()]),
   }
   const rules = {

@@ -62,6 +62,7 @@ export class AccessTable {
   }
 
   saveTeam(team: Team): void {
+    this.#rememberTeam(team.id)
     this.#dropTeam(team.id)
     this.#putTeam(team)
     this.#rows.teams.save(team)
@@ -70,6 +71,7 @@ export class AccessTable {
   /** Also deletes the team's grants. */
   deleteTeam(id: number): void {
     for (const grant of this.grantsTo({ userId: null, teamId: id })) this.deleteGrant(grant)
+    this.#rememberTeam(id)
     this.#dropTeam(id)
     this.#rows.teams.delete(id)
   }
@@ -107,7 +109,6 @@ export class AccessTable {
     return inIdOrder(holders.flatMap(holder => this.grantsTo(holder)))
   }
 
-  /** A transaction can change grants but no teams, so only grants can be rolled back. */
   addGrant(grant: Grant): void {
     this.#putGrant(grant)
     this.#rows.grants.save(grant)
@@ -150,6 +151,15 @@ export class AccessTable {
   #forgetAllRights(): void {
     this.#rights.clear()
     this.#cachedGrantCount = 0
+  }
+
+  /** Lets a refused transaction roll the team back. */
+  #rememberTeam(id: number): void {
+    const former = this.team(id)
+    this.#undo.push(() => {
+      this.#dropTeam(id)
+      if (former !== null) this.#putTeam(former)
+    })
   }
 
   #putTeam(team: Team): void {

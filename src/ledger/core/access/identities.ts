@@ -71,6 +71,7 @@ export class Identities implements IdentityView {
   readonly #apiTokens = new Map<number, ApiToken>()
   readonly #apiTokenIdsByHash = new Map<string, number>()
   readonly #apiTokenIdsByUser = new Map<number, Set<number>>()
+  readonly #undo: UndoList
   #signingKeys: readonly SigningKey[] = []
   readonly #revocations = new Map<string, Revocation>()
   readonly #loginFailures = new Map<string, LoginFailures>()
@@ -78,6 +79,7 @@ export class Identities implements IdentityView {
   constructor(rows: Rows, undo: UndoList) {
     this.access = new AccessTable(rows, undo)
     this.#rows = rows
+    this.#undo = undo
   }
 
   /** Fills the cache at startup. `image` holds all stored rows. */
@@ -113,7 +115,10 @@ export class Identities implements IdentityView {
     return id === undefined ? null : this.user(id)
   }
 
+  /** A transaction can edit users but creates none, so only an edit can be rolled back. */
   saveUser(user: User): void {
+    const former = this.user(user.id)
+    if (former !== null) this.#undo.push(() => this.#putUser(former))
     this.#putUser(user)
     this.#rows.users.save(user)
   }

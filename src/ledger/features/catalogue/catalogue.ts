@@ -140,6 +140,10 @@ export class Catalogue implements CatalogueView {
   }
 
   saveSettings(settings: Settings): void {
+    const former = this.#settings
+    this.#undo.push(() => {
+      this.#settings = former
+    })
     this.#settings = settings
     this.#rows.saveSettings(settings)
   }

@@ -11,6 +11,7 @@ import { secretField } from '../../core/sealed.js'
 import { type AnyCommandOf, byValue, command, since } from '../../declarations/command.js'
 import {
   MODEL_VERSION,
+  REVERSAL_VERSION,
   SITE_RENAME_VERSION,
   SIZE_LIMIT_VERSION,
 } from '../../declarations/command-versions.js'
@@ -120,7 +121,7 @@ export const catalogueCommands = {
       alertEmail: maybe(text),
       backupRetentionDays: maybe(number),
     }),
-  }),
+  }).asStep(REVERSAL_VERSION),
 }
 
 export type CatalogueCommand = AnyCommandOf<typeof catalogueCommands>

@@ -6,7 +6,11 @@ import type { Permission, Principal } from '../../core/access/identity.js'
 import { ProviderIdentity } from '../../core/access/identity.js'
 import { secretField } from '../../core/sealed.js'
 import { type AnyCommandOf, byValue, command, since } from '../../declarations/command.js'
-import { ACCESS_VERSION, LOGIN_TOKEN_VERSION } from '../../declarations/command-versions.js'
+import {
+  ACCESS_VERSION,
+  LOGIN_TOKEN_VERSION,
+  REVERSAL_VERSION,
+} from '../../declarations/command-versions.js'
 import {
   count,
   flag,
@@ -73,7 +77,7 @@ export const identityCommands = {
       isActive: flag,
       passwordHash: text,
     }),
-  }),
+  }).asStep(REVERSAL_VERSION),
   /** Also deletes the user's tokens and grants. The id is never reused. */
   'user.delete': command(43, 4, 'admin', target),
   'service-account.create': command(235, 11, 'admin', { username: text, role: oneOf(roles) }),

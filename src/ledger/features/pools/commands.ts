@@ -1,5 +1,9 @@
 import { command, since } from '../../declarations/command.js'
-import { HOLDER_REQUEST_VERSION, HOLDER_VERSION } from '../../declarations/command-versions.js'
+import {
+  HOLDER_REQUEST_VERSION,
+  HOLDER_VERSION,
+  REVERSAL_VERSION,
+} from '../../declarations/command-versions.js'
 import { flag, maybe, number, oneOf, optional, text } from '../../declarations/field.js'
 import { strategies } from '../../declarations/names.js'
 import { changes } from '../../declarations/record.js'
@@ -17,7 +21,7 @@ export const poolCommands = {
   'pool.update': command(23, 3, 'update', {
     ...target,
     set: changes({ description: maybe(text), strategy: oneOf(strategies) }),
-  }),
+  }).asStep(REVERSAL_VERSION),
   /** Releases its blocks and deletes its network; child networks move up. */
   'pool.delete': command(24, 3, 'update', target),
   /** Allocates a free aligned block using the pool's strategy. */

@@ -2,6 +2,7 @@
 // address allocated in a region.
 import { allocationFacts, factFields } from '../../core/allocation-facts.js'
 import { type AnyCommandOf, command } from '../../declarations/command.js'
+import { REVERSAL_VERSION } from '../../declarations/command-versions.js'
 import { count, field, flag, maybe, number, oneOf, text, texts } from '../../declarations/field.js'
 import { commentedTypes, regionStatuses } from '../../declarations/names.js'
 import { changes, inlinedRecord, type RecordOf, record } from '../../declarations/record.js'
@@ -58,7 +59,7 @@ export const regionCommands = {
       description: maybe(text),
       tags: texts,
     }),
-  }),
+  }).asStep(REVERSAL_VERSION),
   /**
    * Deletes the region's network. `cascade` first releases its hosts, including those in nested networks, and cancels
    * reservations directly in it. Always refused if blocks (CIDRs) are allocated in it.

@@ -25,7 +25,7 @@ export const reversalCommands = {
   'merge.undo': command(371, REVERSAL_VERSION, 'update', target).asStep(REVERSAL_VERSION),
 }
 
-/** `container` is a CIDR, or the name of a pool or VRF. `what` is an address, range, CIDR or number. */
+/** `container` is a CIDR, or the name of a pool, VRF or team. `what` is an address, range, CIDR or number. */
 export type ReversalRefusal =
   | { readonly code: 'filled-since'; readonly container: string; readonly what: string }
   | { readonly code: 'granted-since'; readonly container: string }

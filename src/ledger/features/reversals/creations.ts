@@ -41,8 +41,8 @@ export function undoCreation(context: CommandContext, command: Undo): Decision {
 
 function undoNetwork(context: CommandContext, node: NetworkNode, revision: number): Decision {
   const { network } = node
-  if (network.region !== null)
-    return invalid('network', formatCidr(network), 'is a region; retire it instead')
+  if (network.region !== null && context.rows.regions.commentCount('region', network.id) > 0)
+    return invalid('region', formatCidr(network), 'has comments by now; retire it instead')
   const child = node.children.find(one => isNewer(context, one.network, revision))
   if (child !== undefined) return filledSince(network, formatCidr(child.network))
   const homes = findHomes(context, { node, formers: [], revision })

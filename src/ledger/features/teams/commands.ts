@@ -2,6 +2,7 @@
 
 import { grantTerms } from '../../core/access/entities.js'
 import { command } from '../../declarations/command.js'
+import { REVERSAL_VERSION } from '../../declarations/command-versions.js'
 import { count, maybe, number, numbers, text, texts } from '../../declarations/field.js'
 import { changes } from '../../declarations/record.js'
 
@@ -17,10 +18,11 @@ const teamFields = { name: text, description: maybe(text), userIds: numbers, gro
 
 export const accessCommands = {
   'team.create': command(230, 11, 'admin', teamFields),
-  'team.update': command(231, 11, 'admin', { ...target, set: changes(teamFields) }),
+  'team.update': command(231, 11, 'admin', { ...target, set: changes(teamFields) }).asStep(
+    REVERSAL_VERSION,
+  ),
   /** Also deletes the team's grants. */
-  'team.delete': command(232, 11, 'admin', target),
-  /** These two are steps so that an undo can take back grants that followed a network. */
+  'team.delete': command(232, 11, 'admin', target).asStep(REVERSAL_VERSION),
   'grant.create': command(233, 11, 'admin', grantTerms).asStep(17),
   'grant.delete': command(234, 11, 'admin', { id: count }).asStep(17),
 }

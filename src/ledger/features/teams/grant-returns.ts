@@ -1,5 +1,5 @@
 // Takes back the cuts of `grant-cuts.ts` when their cause is undone. A grant returns with its id.
-import { Grant, type Level } from '../../core/access/entities.js'
+import { Grant, type Level, type Scope } from '../../core/access/entities.js'
 import { cidrOfScope } from '../../core/access/places.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Change } from '../../core/history/change.js'
@@ -18,7 +18,11 @@ import { warnOfGrants } from './grant-cuts.js'
 type WrittenCut = Omit<Extract<Taken, { readonly kind: 'grant' }>, 'kind'>
 
 /** Whether the ledger changed a grant because of a network. Only the ledger takes such a change back. */
-export function isGrantCut({ entity, before, after }: Change): boolean {
+export function isGrantCut({
+  entity,
+  before,
+  after,
+}: Pick<Change, 'entity' | 'before' | 'after'>): boolean {
   return entity === 'grant' && (before ?? after)?.with_network === true
 }
 
@@ -92,14 +96,17 @@ function markedImageOf(grant: Grant): Image {
   return { ...imageOf(Grant, grant), with_network: true }
 }
 
-/** For a grant on a CIDR. */
 export function grantFromImage(id: number, image: Image): Grant {
   const numberOrNull = (field: string) => image[field] as number | null
   return {
     id,
     userId: numberOrNull('user_id'),
     teamId: numberOrNull('team_id'),
-    scope: { kind: 'cidr', id: Number(image.scope_id), cidr: String(image.scope_cidr) },
+    scope: {
+      kind: image.scope_kind as Scope['kind'],
+      id: Number(image.scope_id),
+      cidr: image.scope_cidr as string | null,
+    },
     level: image.level as Level,
     ownOnly: image.own_only === true,
     addressesMax: numberOrNull('addresses_max'),

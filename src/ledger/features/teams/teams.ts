@@ -41,7 +41,7 @@ export function updateTeam(context: CommandContext, command: Command<'team.updat
   return answer({ type: 'team', team: isSame ? old : changeTeam(context, old, fields) })
 }
 
-export function teamToDelete(
+function teamToDelete(
   context: CommandContext,
   { id, ifRevision }: Command<'team.delete'>,
 ): Team | Refused {
@@ -54,7 +54,10 @@ export function deleteTeam(context: CommandContext, command: Command<'team.delet
   const { id } = command
   const old = teamToDelete(context, command)
   if (isFailure(old)) return old
-  context.identities.access.deleteTeam(id)
+  const { access } = context.identities
+  if (context.isUndo && access.grantsTo({ userId: null, teamId: id }).length > 0)
+    return refuse({ code: 'granted-since', container: old.name })
+  access.deleteTeam(id)
   context.record('team.deleted', 'team', id, imageOf(Team, old), null)
   return done()
 }

@@ -14,7 +14,7 @@ export function createdKindOf({ entity, before, after }: Images): CreatedKind | 
   if (after === null) return null
   if (entity === 'vrf' || entity === 'number-pool') return before === null ? entity : null
   if (entity !== 'network') return null
-  if (before === null) return after.region_name === undefined ? 'network' : null
+  if (before === null) return 'network'
   const addsPool = before.pool_id === undefined && after.pool_id !== undefined
   const isOfPool = (field: string): boolean => /^(pool_|revision$|updated_at$)/.test(field)
   return addsPool && changedFields(before, after).every(isOfPool) ? 'pool' : null

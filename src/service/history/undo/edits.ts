@@ -205,7 +205,7 @@ export function oldValues(before: Image | null, after: Image | null, names: Fiel
   )
 }
 
-function revertedCustomFields(
+export function revertedCustomFields(
   before: Image | null,
   after: Image | null,
 ): { readonly customFields?: CustomFieldChanges } {

@@ -1,5 +1,5 @@
-// Takes back the grants that were carried along with a reshaped network. The ledger itself brings back those that ended
-// or shrank with one. No other change of a grant is undone.
+// Takes back the creation or deletion of a grant, also where it was carried along with a reshaped network. The ledger
+// itself brings back the grants that ended or shrank with a network.
 import { grantFromImage, type TransactionStep } from '../../../ledger/index.js'
 import type { NetChange } from './steps.js'
 

@@ -18,7 +18,8 @@ import { createdKindOf, inRemovalOrder } from './creations.js'
 import { aroundShrinking } from './dhcp.js'
 import { changedFields, SOURCE_FIELDS, undoNetworkEdit, wasMarkedByImport } from './edits.js'
 import { undoGrant } from './grants.js'
-import { keepAgain, type NetChange } from './steps.js'
+import { keepAgain } from './reservations.js'
+import type { NetChange } from './steps.js'
 
 type Opposite = Extract<
   TransactionStep,

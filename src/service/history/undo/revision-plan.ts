@@ -1,14 +1,23 @@
 // Plans the steps that undo one revision, object by object.
 
-import { type Change, imageOf, Reservation, type TransactionStep } from '../../../ledger/index.js'
+import {
+  type Change,
+  imageOf,
+  isSignedInAdmin,
+  NOT_SIGNED_IN,
+  permissionOfStep,
+  Reservation,
+  type TransactionStep,
+} from '../../../ledger/index.js'
 import type { Why } from '../../../lib/index.js'
 import type { Access } from '../../access.js'
-import { ServiceRefused } from '../../refusals.js'
+import { Refused, ServiceRefused } from '../../refusals.js'
 import type { View } from '../../view.js'
 import { changedFields, reservationChanges } from './edits.js'
 import { reservationLocator } from './reads.js'
+import { SCANS_DECIDE, vrfLocator } from './reservations.js'
 import { undoReshaping } from './reshaping.js'
-import { type NetChange, SCANS_DECIDE, type UndoStep, undoStepsOf } from './steps.js'
+import { type NetChange, type UndoStep, undoStepsOf } from './steps.js'
 import { isEditedRecord, namer } from './zones.js'
 
 /**
@@ -53,7 +62,11 @@ export function planRevision(
   // Undoing one's own recent allocation skips the hold period.
   const isFresh = isCallersChange && nowMs - (first?.timeMs ?? 0) < RECENT_MS
   const { steps: opposites, rest } = undoReshaping(view.reads, netChangesOf(changes))
-  const lookups = { networkIdOf: reservationLocator(view), nameOf: namer(view, rest) }
+  const lookups = {
+    networkIdOf: reservationLocator(view),
+    vrfOf: vrfLocator(view),
+    nameOf: namer(view, rest),
+  }
   const context = {
     userId,
     nowMs,
@@ -87,6 +100,12 @@ export function planRevision(
     if ('code' in planned) obstacles.push({ change, obstacle: planned })
     else steps.push(...planned.map(step => ({ ...step, change })))
   }
+  if (
+    steps.some(
+      ({ command, change }) => change?.entity !== 'grant' && permissionOfStep(command) === 'admin',
+    )
+  )
+    requireSignedInAdmin(view, caller)
   const isEmpty = steps.length + opposites.length + obstacles.length === 0
   if (isEmpty && rest.some(({ after }) => after?.discovered))
     throw new ServiceRefused({ code: 'not-undoable', why: SCANS_DECIDE })
@@ -96,6 +115,13 @@ export function planRevision(
     steps: [...ordered, ...opposites.map(command => ({ command, change: null }))],
     obstacles,
   }
+}
+
+/** Also where anybody may undo, only an admin changes users, teams and settings. */
+function requireSignedInAdmin({ reads }: View, caller: Access['caller']): void {
+  if (caller === null) throw new Refused(NOT_SIGNED_IN)
+  if (!isSignedInAdmin(reads.identities(), caller.principal))
+    throw new Refused({ code: 'not-permitted', permission: 'admin', userId: caller.user.id })
 }
 
 /** The ids of runs that took their ranges' place. Opening them again gives each range its id back. */
@@ -131,10 +157,17 @@ function isReservationGoneOrReplaced({ reads }: View, { entity, id, after }: Net
 /** Collapses the changes to one per entity, latest first. */
 export function netChangesOf(changes: readonly Change[]): NetChange[] {
   const netChanges = new Map<string, NetChange>()
-  for (const { entity, entityId: id, revision, before, after } of changes) {
+  for (const { entity, entityId: id, revision, action, before, after } of changes) {
     const key = `${entity} ${id}`
     const first = netChanges.get(key)
-    netChanges.set(key, { entity, id, revision, before: first ? first.before : before, after })
+    netChanges.set(key, {
+      entity,
+      id,
+      revision,
+      action,
+      before: first ? first.before : before,
+      after,
+    })
   }
   return [...netChanges.values()].reverse()
 }

@@ -1,29 +1,30 @@
 // Builds the steps that undo a change. Most apply only if the entity still has that change's revision, so later changes
 // are not overwritten. An `Image` is an entity's fields as the history stores them.
 
-import { randomUUID } from 'node:crypto'
 import type {
   Change,
   Command,
   CustomFields,
   DetailChanges,
   Image,
-  MentionedAs,
   TransactionStep,
 } from '../../../ledger/index.js'
-import { ACTION_UNDO_VERSION, REVERSAL_VERSION } from '../../../ledger/index.js'
+import { ACTION_UNDO_VERSION, isGrantCut, REVERSAL_VERSION } from '../../../ledger/index.js'
 import { because, becauseIt, isMarkedHidden, routeValuesIn, type Why } from '../../../lib/index.js'
 import { createdKindOf, undoCreation } from './creations.js'
+import { undoDefinition } from './definitions.js'
 import { leaseObstacleOf, undoScopeAndEdit } from './dhcp.js'
 import {
+  changedFields,
   reservationChanges,
-  reservedHostChanges,
   undoNumberEdit,
   undoRangeEdit,
   undoVrfEdit,
   wasMarkedByImport,
 } from './edits.js'
+import { undoGrant } from './grants.js'
 import { holdersIn, rejoins, releasesOf, undoHoldersAndEdit } from './holders.js'
+import { isAddressInNetwork, undoReservation } from './reservations.js'
 import { type NameOf, obstacleOf, undoRecord, undoZone } from './zones.js'
 
 /** The net effect of one log entry on one entity. */
@@ -31,6 +32,8 @@ export type NetChange = {
   readonly entity: Change['entity']
   readonly id: number
   readonly revision: number
+  /** That of the entity's last change in the entry. */
+  readonly action: Change['action']
   /** null if the entity did not exist. */
   readonly before: Image | null
   readonly after: Image | null
@@ -57,18 +60,17 @@ export type UndoContext = {
   /** The network that contains the reservation's address now; null if that cannot be told. */
   readonly networkIdOf: (reservation: NetChange) => number | null
   readonly nameOf: NameOf
+  /** The name of the VRF in which an ended reservation lies now; undefined if that cannot be told. */
+  readonly vrfOf: (reservation: NetChange) => string | undefined
 }
-
-export const SCANS_DECIDE =
-  'only a scan reserves what it has seen: scan again, or forget its sightings'
 
 /** @returns the undo steps, or a phrase explaining why the change cannot be undone */
 export function undoStepsOf(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
   if (wasMarkedByImport(change)) return 'an import changed its source or marks: undo that import'
   // The pool was only created to hold the request's number, and does no harm when it is empty.
   if (isNewHiddenPool(change)) return []
-  const created = context.version >= REVERSAL_VERSION ? createdKindOf(change) : null
-  if (created !== null) return [undoCreation(change, created)]
+  const reversal = reversalOf(change, context.version)
+  if (reversal !== null) return [reversal]
   switch (change.entity) {
     case 'allocation':
       return undoAllocation(change, context)
@@ -92,9 +94,11 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
 }
 
 /** Whether a transaction step can undo the change; later changes may still prevent the undo. */
-export function mayBeUndone({ entity, before, after }: Change, version: number): boolean {
-  if (wasMarkedByImport({ before, after })) return false
-  if (createdKindOf({ entity, before, after }) !== null) return version >= REVERSAL_VERSION
+export function mayBeUndone(change: Change, version: number): boolean {
+  const { entity, before, after } = change
+  if (wasMarkedByImport(change)) return false
+  if (reversalOf({ ...change, id: change.entityId }, version) !== null) return true
+  if (entity === 'network' && changesFacet(change)) return false
   if (entity === 'network') return before !== null && after !== null
   if (entity === 'allocation' && leaseObstacleOf(before, after) !== null) return false
   if (entity === 'allocation') return isAllocated(before) || isAllocated(after)
@@ -104,8 +108,29 @@ export function mayBeUndone({ entity, before, after }: Change, version: number):
   if (entity === 'range') return !hasMoved({ before, after })
   if (entity === 'reservation' && before?.status === 'active' && after?.status === 'active')
     return Object.keys(reservationChanges(before, after)).length > 0
-  if (entity !== 'reservation' || !isAddressInNetwork(after) || after?.discovered) return false
+  const isPlaced = isAddressInNetwork(after) || version >= REVERSAL_VERSION
+  if (entity !== 'reservation' || !isPlaced || after?.discovered) return false
   return after?.status === 'active' || after?.status === 'cancelled'
+}
+
+/** The undos that consist of one step, and that need `REVERSAL_VERSION`. null for any other change. */
+function reversalOf(change: NetChange, version: number): UndoStep | null {
+  const { entity, action, before, after } = change
+  if (version < REVERSAL_VERSION || isVrfEdit(change)) return null
+  const created = createdKindOf(change)
+  if (created !== null) return undoCreation(change, created)
+  if (entity === 'grant')
+    return isGrantCut(change) ? null : { command: undoGrant(change), frees: before === null }
+  // The history does not keep the former password, and a sign-in is an event.
+  if (entity === 'user' && action !== 'user.updated') return null
+  const command = undoDefinition(change)
+  // A definition returns before the objects that use it, and is deleted after them.
+  return command && { command, frees: after === null }
+}
+
+/** Whether the change added, edited or removed the network's pool or region. */
+function changesFacet({ before, after }: Change): boolean {
+  return changedFields(before, after).some(field => /^(pool|region)_/.test(field))
 }
 
 function isVrfEdit({
@@ -128,11 +153,6 @@ function addsRouteValue({ before, after }: NetChange): boolean {
 
 function isNewHiddenPool({ entity, before, after }: NetChange): boolean {
   return entity === 'number-pool' && before === null && isMarkedHidden(customFieldsIn(after))
-}
-
-/** Whether the reservation is for a single address, not a CIDR, and lies in a network. */
-function isAddressInNetwork(reservation: Image | null): boolean {
-  return typeof reservation?.network_id === 'number' && reservation.cidr === undefined
 }
 
 function undoNetwork(change: NetChange): readonly UndoStep[] | Why {
@@ -194,60 +214,6 @@ function undoRange(change: NetChange): readonly UndoStep[] | Why {
     details: { name, description, tags, customFields } as Command<'range.create'>['details'],
   } as const
   return [{ command, frees: false }]
-}
-
-function undoReservation(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
-  const { id, revision, before, after } = change
-  if (before?.status === 'active' && after?.status === 'active') {
-    const set = reservationChanges(before, after)
-    if (Object.keys(set).length === 0) return 'it only moved'
-    return asUpdateSteps([{ type: 'reservation.update', id, ifRevision: revision, set }])
-  }
-  const image = after ?? before
-  // It must not return as somebody's own, which would last for good. The next scan reserves the address again.
-  if (image?.discovered) return after?.status === 'active' ? SCANS_DECIDE : []
-  const { ip, holder, holder_id: holderId, reason } = image ?? {}
-  if (!isAddressInNetwork(image))
-    return 'it reserves a range, or lies in no network: use /api/v1/reservations'
-  const networkId = context.networkIdOf(change)
-  if (networkId === null)
-    return 'its network was replaced, and history does not tell in which VRF it is now'
-  const place = { networkId, ip: String(ip) }
-  if (after?.status === 'active') {
-    const command = { type: 'reservation.drop', ...place } as const
-    return [{ command, frees: true }]
-  }
-  if (image?.kept) return [{ command: keepAgain(image, networkId), frees: false }]
-  const isCallersReservation =
-    holderId === null ? context.userId === null : holderId === context.userId
-  if (!isCallersReservation) return because('undo-not-yours', { holder: String(holder) })
-  const expiresMs = typeof image?.expires_at === 'string' ? Date.parse(image.expires_at) : null
-  if (expiresMs !== null && expiresMs <= context.nowMs) return 'it has expired'
-  const details = reservedHostChanges(image, null)
-  const fields = {
-    uid: randomUUID(),
-    reason: typeof reason === 'string' ? reason : null,
-    expiresMs,
-    ...(Object.keys(details).length > 0 && { details }),
-  }
-  const command = { type: 'reservation.add', ...place, ...fields } as const
-  return [{ command, frees: false }]
-}
-
-/** For a reservation that only keeps automatic choice away from an address. */
-export function keepAgain(image: Image, networkId: number): TransactionStep {
-  const mentionedAs = image.mentioned_as as MentionedAs | undefined
-  return {
-    type: 'reservation.add',
-    networkId,
-    ip: String(image.ip),
-    uid: randomUUID(),
-    reason: String(image.reason),
-    expiresMs: null,
-    keptBy: String(image.holder),
-    ...(mentionedAs && { mentionedAs }),
-    ...(image.former_gateway === true && { isFormerGateway: true }),
-  }
 }
 
 function undoNumber(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
