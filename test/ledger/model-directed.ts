@@ -189,10 +189,42 @@ const directedForcedDeletions: readonly Command[] = [
   allocate(1, { rangeId: 1 }),
 ]
 
+function undoOf(type: 'creation.undo' | 'merge.undo', id: number, revision: number): Command {
+  const target = { id, ifRevision: revision, revision }
+  return type === 'merge.undo' ? { type, ...target } : { type, kind: 'network', ...target }
+}
+
+/** Creations, a merge and a transfer to the parent are undone. The first command has revision 2. */
+const directedReversals: readonly Command[] = [
+  network('10.0.0.0/25', { holdHours: 1 }),
+  ...hosts(1, '10.0.0.1', '10.0.0.2', '10.0.0.20', '10.0.0.50'),
+  release(2),
+  reserve('10.0.0.3'),
+  range(1, '10.0.0.4', '10.0.0.6'),
+  network('10.0.0.0/28'),
+  allocate(2),
+  undoOf('creation.undo', 2, 10),
+  release(6),
+  undoOf('creation.undo', 2, 10),
+  network('10.0.0.0/28'),
+  network('10.0.0.48/28'),
+  merge(4, 3),
+  ...hosts(4, '10.0.0.9', '10.0.0.15', '10.0.0.30'),
+  undoOf('merge.undo', 4, 17),
+  release(8),
+  undoOf('merge.undo', 4, 17),
+  release(9),
+  undoOf('merge.undo', 4, 17),
+  { type: 'network.delete', id: 4, ifRevision: null, toParent: true },
+  undoOf('merge.undo', 1, 26),
+  allocate(1),
+]
+
 export const directed: readonly (readonly Command[])[] = [
   directedRegions,
   directedDeletions,
   directedForcedDeletions,
+  directedReversals,
   directedShapes,
   directedRangeAndVlan,
   directedReferences,

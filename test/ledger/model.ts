@@ -26,6 +26,7 @@ import { ModelRegions } from './model-regions.js'
 import { ModelReservations } from './model-reservations.js'
 import { ModelReshaping } from './model-reshaping.js'
 import { restored } from './model-restores.js'
+import { ModelReversals } from './model-reversals.js'
 import { ModelSightings } from './model-sightings.js'
 import type { ModelSpace } from './model-space.js'
 import { ModelSubnets } from './model-subnets.js'
@@ -57,6 +58,7 @@ export class Model {
   private readonly grantCuts = new ModelGrantCuts(this.claims)
   private readonly reshaping = new ModelReshaping(this.claims, this.grants)
   private readonly deletions = new ModelDeletions(this.claims)
+  private readonly reversals = new ModelReversals(this.claims)
   readonly countries = new ModelCountries(this.now)
   readonly hosts = new ModelHosts(this.claims, this.now)
   readonly regions = new ModelRegions(this.claims, this, this.now)
@@ -149,6 +151,7 @@ export class Model {
   }
 
   private decide(command: Command): Result {
+    this.reversals.remember(command)
     return this.grantCuts.around(command, () => this.decideRule(command))
   }
 
@@ -242,6 +245,9 @@ export class Model {
         return this.deletions.deleteNetwork(command)
       case 'deletion.undo':
         return this.deletions.undo(command)
+      case 'creation.undo':
+      case 'merge.undo':
+        return this.reversals.undo(command)
       case 'range.create':
         return { type: 'range', range: ranges.create(command) }
       case 'range.update':

@@ -36,7 +36,7 @@ t.test('each change is offered for undo, and its undo restores the former state'
           reads.catalogue().settings(),
         ],
         ...[reads.identities().users(), reads.identities().teams(), reads.identities().grants()],
-        ...[reads.vrfs(), reads.numberPools(), [...reads.networksInTreeOrder(1)]],
+        ...[reads.vrfs(), reads.numberPool('targets'), [...reads.networksInTreeOrder(1)]],
       ],
       (key, value) =>
         VOLATILE.test(key) ? undefined : typeof value === 'bigint' ? `${value}` : value,
@@ -128,7 +128,7 @@ t.test(
   async t => {
     const gateway = await StoreGateway.open(':memory:')
     t.teardown(() => gateway.store.close())
-    const office = await startOffice(t, { auth: 'off' }, new Harness(gateway))
+    const office = await startOffice(t, { auth: 'open' }, new Harness(gateway))
     await office.addUser('max', 'admin')
     const id = gateway.store.reads.identities().users().at(-1)?.id ?? 0
     const command = { type: 'user.update', id, ifRevision: null, set: { role: 'manager' } } as const

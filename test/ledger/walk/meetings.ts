@@ -150,6 +150,11 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   'a member lists an address by the site of an outer network': ['list'],
 }
 
+const UNDO_EVENTS: { readonly [Type in Command['type']]?: readonly string[] } = {
+  'creation.undo': ['a creation undone'],
+  'merge.undo': ['a merge undone'],
+}
+
 export const meetings: readonly string[] = Object.entries(typesByEvent).flatMap(([event, types]) =>
   types.map(type => `${type}: ${event}`),
 )
@@ -157,6 +162,8 @@ export const meetings: readonly string[] = Object.entries(typesByEvent).flatMap(
 /** Called right after the step. May name others than `meetings`. */
 export function meetingsOf(reads: Reads, { command, revision }: Step, outcome: Outcome): string[] {
   const events = outcome.ok ? eventsOf(reads, revision) : refusalEventsOf(command, outcome)
+  if (outcome.ok && command.type === 'transaction')
+    for (const { type } of command.steps) events.push(...(UNDO_EVENTS[type] ?? []))
   return [...new Set(events)].map(event => `${command.type}: ${event}`)
 }
 

@@ -120,7 +120,7 @@ export function planRevision(
 /** Also where anybody may undo, only an admin changes users, teams and settings. */
 function requireSignedInAdmin({ reads }: View, caller: Access['caller']): void {
   if (caller === null) throw new Refused(NOT_SIGNED_IN)
-  if (!isSignedInAdmin(reads.identities(), caller.principal))
+  if (!isSignedInAdmin(reads.identities(), { ...caller.principal, permission: 'read' }))
     throw new Refused({ code: 'not-permitted', permission: 'admin', userId: caller.user.id })
 }
 
