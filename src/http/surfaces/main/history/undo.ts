@@ -12,6 +12,18 @@ import { presentResult } from '../transactions/transactions.js'
 import { undoWholeAction } from './action-undo.js'
 import { revisionOf } from './revision-parameter.js'
 
+/** The schema of a transaction's results has no form for these. */
+const UNLISTED_RESULTS: ReadonlySet<string> = new Set([
+  'none',
+  'grant',
+  'vrf',
+  'tag',
+  'custom-field',
+  'user',
+  'team',
+  'settings',
+])
+
 const undo = defineRoute({
   method: 'POST',
   paths: ['/api/v1/changes/:revision/undo'],
@@ -19,7 +31,7 @@ const undo = defineRoute({
   tag: 'History',
   summary: "Undo one request's changes",
   description:
-    "Undoes the revision's allocations, ranges, reservations, numbers and edits, or its resize, move, split or deletion of networks, all or nothing. 409 `changed-since` if any has changed since, `not-undoable` for other kinds of change. The token needs each step's permission: release, allocate or update.",
+    "Undoes the revision's allocations, ranges, reservations, numbers and edits, or its creation, resize, move, split, merge or deletion of networks, all or nothing. 409 `changed-since` if any has changed since, `not-undoable` for other kinds of change. The token needs each step's permission: release, allocate, update or admin.",
   permission: 'read',
   previewable: true,
   scoped: true,
@@ -44,7 +56,7 @@ const undo = defineRoute({
     )
     // A deleted range has no result, and the parts of a split are gone once they are merged again.
     const rendered = expectResult(result, 'transaction')
-      .results.filter(one => one.type !== 'none' && one.type !== 'grant' && one.type !== 'vrf')
+      .results.filter(one => !UNLISTED_RESULTS.has(one.type))
       .filter(one => one.type !== 'network' || call.view.reads.network(one.network.id) !== null)
       .map(stepResult => presentResult(call, stepResult))
     return { status: 200, body: `{"results":[${rendered.join(',')}]}`, headers }
