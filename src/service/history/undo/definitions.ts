@@ -151,7 +151,13 @@ function formerValues(kind: Kind, before: Image, after: Image): object | null {
   const isSettable = (field: string): boolean =>
     field in fields || (field === 'custom_fields' && kind.hasDetails === true)
   if (changed.length === 0 || !changed.every(isSettable)) return null
-  return { ...oldValues(before, after, fields), ...revertedCustomFields(before, after) }
+  // The history has the ids of a team's users as text.
+  const userIds = changed.includes('user_ids') && (before.user_ids as readonly string[]).map(Number)
+  return {
+    ...oldValues(before, after, fields),
+    ...revertedCustomFields(before, after),
+    ...(userIds && { userIds }),
+  }
 }
 
 function formerFields({ fields, fixed }: Kind, before: Image): object {
