@@ -82,8 +82,8 @@ export class ScopeJudge {
           const creator = source === null ? (author ?? origin.userId) : this.#creators.get(source)
           this.#creators.set(`${entity} ${entityId}`, creator)
         }
-        if (caller !== null && !PERSONAL.test(entity) && !dropsClientsName(change))
-          this.#judge(caller, change)
+        const isSideEffect = dropsClientsName(change) || keepsInheritedLabel(change, changes)
+        if (caller !== null && !PERSONAL.test(entity) && !isSideEffect) this.#judge(caller, change)
         if (action === 'network.deleted') this.#networks.delete(entityId)
         else if (entity === 'network' && after !== null)
           this.#networks.set(entityId, spotOfNetwork(after))
@@ -222,6 +222,20 @@ function movedFrom({ after }: Change, changes: readonly Change[]): string | null
 function dropsClientsName({ before, after }: Change): boolean {
   if (!before?.dhcp || before.is_named || !before.hostname || after === null) return false
   return isDeepStrictEqual(after, { ...before, hostname: null, revision: after.revision })
+}
+
+/** An inner network keeps the labels of a deleted or reshaped one, whoever created it, so that its hosts keep theirs. */
+function keepsInheritedLabel(change: Change, changes: readonly Change[]): boolean {
+  const { entity, before, after } = change
+  if (entity !== 'network' || before === null || after === null) return false
+  const tagsOf = (image: Image | null) => (image?.tags ?? []) as readonly string[]
+  const formerTags = changes.flatMap(one => (one.entity === 'network' ? tagsOf(one.before) : []))
+  const added = tagsOf(after).slice(tagsOf(before).length)
+  const isInherited = (tag: string): boolean =>
+    /^(site|tenant)=/.test(tag) && formerTags.includes(tag)
+  const { updated_at, revision } = after
+  const expected = { ...before, tags: [...tagsOf(before), ...added], updated_at, revision }
+  return added.length > 0 && added.every(isInherited) && isDeepStrictEqual(after, expected)
 }
 
 /** A scope answers the clients of the places that it names. A new network has its scope from a split. */
