@@ -1,6 +1,7 @@
 // The writes that a command version changes: they wait or keep the old rule while a node is older, and work once none is.
 
 import type { Test } from 'tap'
+import { undoneCreations } from './upgrade-actions.js'
 import { forcedChanges } from './upgrade-endings.js'
 import { holderRequests } from './upgrade-holders.js'
 import { keptLabels } from './upgrade-labels.js'
@@ -34,6 +35,7 @@ export const NEW_WRITES: readonly ((site: Site) => Promise<NewWrite[]>)[] = [
   poolDeletions,
   keptLabels,
   omittedSite,
+  undoneCreations,
   site => holderRequests(site, WAITING),
   async () => forcedChanges(WAITING),
 ]

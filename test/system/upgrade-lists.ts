@@ -84,21 +84,11 @@ export async function readHistory(site: Site, lastText: string): Promise<History
 /** Where `after` does not begin with `before`. */
 export function historyDifferences(before: History, after: History): string[] {
   const audit = after.audit.slice(0, before.audit.length)
-  // Releases up to 1.4.0 could not undo the deletion of a network, nor those up to 1.6.0 that of a VLAN pool. After
-  // the upgrade, their deletions can be undone.
-  const newlyUndoable = audit.flatMap((entry, at) =>
-    isDeletion(entry) ? ` audit ${at} can_undo: false became true` : [],
-  )
+  // A release may undo more kinds of change than the one that made them, but never fewer.
+  const isNewlyUndoable = (difference: string): boolean =>
+    /^ audit \d+ can_undo: false became true$/.test(difference)
   return differences(before, { audit, watch: after.watch.slice(0, before.watch.length) }).filter(
-    difference => !newlyUndoable.includes(difference),
-  )
-}
-
-function isDeletion(entry: unknown): boolean {
-  return (
-    isObject(entry) &&
-    ['subnet', 'number_pool'].includes(String(entry.entity_type)) &&
-    entry.action === 'DELETE'
+    difference => !isNewlyUndoable(difference),
   )
 }
 
