@@ -206,7 +206,10 @@ function undoRange(change: NetChange): readonly UndoStep[] | Why {
       : [{ command: { type: 'range.delete', id, ifRevision: revision }, frees: true }]
   if (hasMoved(change)) return becauseIt('undo-moved')
   if (after !== null) return asUpdateSteps([undoRangeEdit(change)])
-  const { name, description, tags, custom_fields: customFields } = before
+  const { name, description, tags, kept_mask: keptMask } = before
+  // The new range would otherwise get the mask of its network, which NetBox clients would see as a change.
+  const mask = keptMask !== undefined && { mask_length: keptMask }
+  const customFields = { ...customFieldsIn(before), ...mask }
   const command = {
     type: 'range.create',
     ...{ networkId: Number(before.network_id), vrf: '', outside: false },

@@ -86,11 +86,14 @@ export async function walkActions(
       before = after
       continue
     }
-    const isUndone = await undoNewestAction(node, what => fail(`${kind}: ${what}`, types.join()))
+    const failUndo = (what: string): void => fail(`${kind}: ${what}`, types.join())
+    const { isUndone, withholdsName } = await undoNewestAction(node, failUndo)
     const now = await exportOf(node)
     const verb = isUndone ? 'undone' : 'refused'
-    for (const { field, text } of differencesOf(isUndone ? before : after, now))
+    for (const { field, text } of differencesOf(isUndone ? before : after, now)) {
+      if (withholdsName && field === 'address unpublished') continue
       fail(`${kind} was ${verb}, and the export differs in ${field}`, `${types}: ${text}`)
+    }
     if (isUndone) undone.add(kind)
     before = now
   }
@@ -118,7 +121,7 @@ function act(node: TestNode, newDraw: () => Draw, kind: Exclude<ActionKind, 'imp
 async function importFile(node: TestNode, draw: Draw): Promise<string[]> {
   const hosts = draw.list(2, 6, row => `${draw.ip()},imported-${row},from a file`)
   const file = ['address,hostname,description', '10.77.0.0/24,,new', '10.77.0.5,new,', ...hosts]
-  const { json } = await node.call('POST', '/api/v1/imports?existing=update', file.join('\n'))
+  const { json } = await node.call('POST', '/api/v1/imports?existing=overwrite', file.join('\n'))
   const hasChanged = changes(node, () => {
     node.tryAsUser({ type: 'import.apply', uid: String(json.id) })
     finishImports(node)
@@ -133,8 +136,14 @@ function changes(node: TestNode, run: () => void): boolean {
   return reads.chainHead().revision > revision
 }
 
-/** @returns whether the node says that it has undone the action */
-async function undoNewestAction(node: TestNode, fail: (what: string) => void): Promise<boolean> {
+/**
+ * @returns whether the node says that it has undone the action, and that it has kept a name out of DNS. It does that if
+ * a team member chose a name that somebody else has too.
+ */
+async function undoNewestAction(
+  node: TestNode,
+  fail: (what: string) => void,
+): Promise<{ isUndone: boolean; withholdsName: boolean }> {
   const { reads } = node.gateway.store
   const { revision } = reads.chainHead()
   const path = `/api/v1/actions/${revision}/undo`
@@ -146,7 +155,9 @@ async function undoNewestAction(node: TestNode, fail: (what: string) => void): P
   if (status === 200 && json.state === 'interrupted') fail('the undo was interrupted')
   if (status !== 200 && reads.chainHead().revision !== revision) fail('a refusal made changes')
   await nextTurn()
-  return status === 200
+  const warnings: readonly Fields[] = json?.warnings ?? []
+  const withholdsName = warnings.some(({ code }) => code === 'name-not-published')
+  return { isUndone: status === 200, withholdsName }
 }
 
 /** Without holds. The holders of a shared address are a set, in which one that returns is listed last. */
