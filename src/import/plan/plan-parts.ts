@@ -50,7 +50,7 @@ export class PlanParts {
   #pendingRows: ShownRow[] = []
   #rowCount = 0
   readonly #steps: { readonly [Phase in Step['phase']]: StepParts }
-  /** Steps of tags and networks, indexed by their `rank` (execution order). Serialized last, as later rows may still modify them. */
+  /** Steps of tags, networks and moves, indexed by their `rank` (execution order). Serialized last, as later rows may still modify them. */
   readonly #ranked: { readonly row: number; readonly step: Step }[][] = []
   #stepParts: Uint8Array[] = []
   #stepBytes = 0
@@ -236,7 +236,7 @@ export class PlanParts {
     this.stepCount++
     if (step.ifRefused !== undefined) this.#ifRefused.set(row, step.ifRefused)
     this.version = Math.max(this.version, importStepVersion(step.command))
-    if (step.phase !== 'network' && step.phase !== 'tag') {
+    if (step.phase !== 'network' && step.phase !== 'tag' && step.rank === undefined) {
       this.#steps[step.phase].add({ row, command: step.command })
       return
     }

@@ -66,7 +66,10 @@ export function* rehearsedPlan(request: PlanRequest): Rehearsing<RehearsedPlan> 
     const plan = makePlan(rows, request.state(), options, notes, refused, keeping, siteNames)
     const refusedAddresses: KeptAddress[] = []
     const checked = checkRows(request, request.amend?.(plan) ?? plan, refusedAddresses)
+    const knownCount = refused.count
     for (const _ of parts.fill(checked)) yield null
+    // The planner itself has found that an entry of a source cannot leave a place that it gave to another row.
+    if (refused.count > knownCount && tries < TRIES_MAX) continue
     const toKeep = [...keeping.found, ...refusedAddresses]
     const cutIds: number[] = []
     const isStale = yield* rehearse(

@@ -53,7 +53,7 @@ export type Step = {
     | 'field'
   /** Further commands for the same row, which run in the phase `source`, and before `command`. */
   readonly first?: readonly ImportCommand[]
-  /** Order within the phases of tags and networks, lowest first; default 0. */
+  /** Order within the phase, lowest first. Steps without a rank run before all others. */
   readonly rank?: number
   readonly command: ImportCommand
   /** Marks a step that the file does not ask for. If the rehearsal refuses it, its row is `left-out` with this reason. */

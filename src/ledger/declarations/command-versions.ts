@@ -311,3 +311,6 @@ export const ACTION_UNDO_VERSION = 21
 
 /** From this version, a network that the undo of an import leaves in place keeps its imported reservations. */
 export const STAYING_RESERVATIONS_VERSION = 21
+
+/** From this version, a source's run moves, resizes and converts its entries, and imports report the ledger's warnings. */
+export const FOLLOW_VERSION = 21

@@ -7,6 +7,10 @@ type Facet = 'pool' | 'region'
 export class RefusedNetworks {
   readonly #reasons = new Map<string, Clause>()
 
+  get count(): number {
+    return this.#reasons.size
+  }
+
   /** @param facet if the network itself was made @returns false if the step changes only its own row, or is known already */
   add(command: ImportCommand, facet: Facet | undefined, reason: Clause): boolean {
     const key = keyOf(command, facet)
