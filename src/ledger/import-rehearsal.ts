@@ -8,16 +8,12 @@ import type { Allocation, Network, Vrf } from './core/entities.js'
 import type { Refusal } from './core/outcomes.js'
 import type { LedgerImage, LedgerRows } from './core/ports.js'
 import { partId } from './features/imports/entities.js'
+import type { ImportExceptions, KeptRow } from './features/imports/exceptions.js'
 import { guardedNetworkOf } from './features/imports/give-back.js'
 import { advanceImport, isDoneAlready } from './features/imports/import-advance.js'
 import { runImportStep } from './features/imports/import-steps.js'
 import { parseSteps } from './features/imports/part-text.js'
-import type {
-  ImportCommand,
-  ImportExceptions,
-  KeptRow,
-  UndoRecord,
-} from './features/imports/steps.js'
+import type { ImportCommand, UndoRecord } from './features/imports/steps.js'
 import { hasReadEnoughContents } from './features/sources/removal.js'
 import { recordRun } from './features/sources/sources.js'
 import { loadState } from './ledger-memory.js'

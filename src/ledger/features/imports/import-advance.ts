@@ -21,11 +21,12 @@ import { countRefusedSteps } from '../sources/sources.js'
 import { isChangedBack, subjectOf } from './changed-back.js'
 import { PART_STEPS_MAX } from './commands.js'
 import { type Import, type ImportPart, partId } from './entities.js'
+import type { ImportExceptions } from './exceptions.js'
 import { actionOfImport } from './import-action.js'
 import { runImportStep } from './import-steps.js'
 import { undoImportStep } from './import-undo.js'
 import { parseSteps, parseUndoRecords, undoRecordsText } from './part-text.js'
-import type { ImportExceptions, ImportStep, RowUndoRecord, UndoRecord } from './steps.js'
+import type { ImportStep, RowUndoRecord, UndoRecord } from './steps.js'
 import {
   Deferrals,
   reservationRecords,

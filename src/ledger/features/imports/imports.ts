@@ -25,9 +25,9 @@ import {
   PART_CHARACTERS_MAX,
 } from './commands.js'
 import { type Import, type ImportState, partId } from './entities.js'
+import { noExceptions } from './exceptions.js'
 import { actionOfImport } from './import-action.js'
 import { hasEffects, importsToDrop, isRunning } from './import-budget.js'
-import { noExceptions } from './steps.js'
 
 export function createImport(context: CommandContext, command: Command<'import.create'>): Decision {
   const { rows, origin, timeMs: createdMs, revision } = context

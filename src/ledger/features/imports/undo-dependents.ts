@@ -12,11 +12,12 @@ import {
   UNDO_RESERVATIONS_VERSION,
 } from '../../declarations/command-versions.js'
 import { type Import, type ImportPart, partId } from './entities.js'
+import type { WhyKept } from './exceptions.js'
 import { checkNetworkCanGo } from './give-back.js'
 import { refuseUngrantedStep } from './grants.js'
 import { findMentioned, nodeOf } from './import-kept.js'
 import { parseUndoRecords, undoRecordsText } from './part-text.js'
-import type { RowUndoRecord, WhyKept } from './steps.js'
+import type { RowUndoRecord } from './steps.js'
 
 type NetworkRecord = RowUndoRecord & { readonly made: 'network'; readonly id: number }
 type LoadedPart = { readonly part: ImportPart; readonly records: RowUndoRecord[] }
