@@ -67,4 +67,22 @@ export const corrections: readonly Correction[] = [
     difference: /\bcarry\.zones\.follows: false is now true$/,
     reason: 'Zones follow a network that grows or moves.',
   },
+  {
+    release: '1.6.0',
+    step: /\/undo create_network$|^DELETE \/api\/v1\/networks\/net-10\b/,
+    difference: /^(status: (409 is now 200|204 is now 404)|.* is now missing|body: .*not.found.*)$/,
+    reason: 'The creation of a network that is still empty can be undone.',
+  },
+  {
+    release: '1.6.0',
+    step: /./,
+    difference: /\bcan_undo: (false is now true|"false" is now "true")$/,
+    reason: 'More kinds of change can be undone.',
+  },
+  {
+    release: '1.6.0',
+    step: /^GET \/api\/v1\/audit\?group_by=revision$/,
+    difference: /^body\.\d+\.(details|action|resource|subject): ".*" is now /,
+    reason: "The row of a revision has its action's title, and stands for its main change.",
+  },
 ]

@@ -43,6 +43,16 @@ const bounded: readonly Exception[] = [
     },
   },
   {
+    reason:
+      "A team member's search scans at most ten rows for each of her own changes, and then reads only those.",
+    allows: 'rows',
+    caller: 'member',
+    requests: {
+      '/api/v1/actions': 'user_id action entity_type network next-page',
+      '/api/v1/audit': 'action_of',
+    },
+  },
+  {
     reason: 'Filters on the text of a change examine at most 20,000 changes.',
     allows: 'rows',
     requests: { '/api/core/object-changes/': 'q object_repr user_name' },

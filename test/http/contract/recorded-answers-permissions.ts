@@ -48,7 +48,9 @@ export async function askEachKindOfStep(world: Pick<World, 'ask' | 'send'>): Pro
   }
   await undo('allocate', place)
   await undo('update_network', { id: network.id, description: 'Undone' })
-  await undo('create_network', { cidr: '172.31.2.0/24' })
+  const created = await undo('create_network', { cidr: '172.31.2.0/24' })
+  // The comparison with 1.6.0, which refuses that undo, needs the same plan afterwards.
+  await world.send('admin', `DELETE /api/v1/networks/${created.id}`)
   await undo('allocate_block', { pool: 'steps', prefix_length: 30 })
   await undo('allocate_number', { pool: numbers.name })
   const { id } = await undo('allocate', place, true)

@@ -34,8 +34,11 @@ function completeRemoval(harness: Harness, nodeId: number): void {
 function afterFirstStatusRead({ gateway }: Harness, callback: () => void): void {
   const { reads } = gateway.store
   const chainHead = reads.chainHead.bind(reads)
+  const isLeaving = (): boolean => reads.cluster()?.members.some(({ leaving }) => leaving) === true
+  // A removal that is yet to come calls it too, to learn whether it has made a change.
+  let callsLeft = isLeaving() ? 1 : 2
   const hookedChainHead = (): ReturnType<typeof chainHead> => {
-    if (!reads.cluster()?.members.some(({ leaving }) => leaving)) return chainHead()
+    if (!isLeaving() || --callsLeft > 0) return chainHead()
     Object.assign(reads, { chainHead })
     setTimeout(callback, 50)
     return chainHead()
