@@ -64,6 +64,7 @@ export const refusalSamples: {
   'source-running': { code: 'source-running', name: 'aws-prod', uid: '5f0c1a2b3c4d' },
   'too-many-sources': { code: 'too-many-sources', max: 1000 },
   'not-owned-by-source': { code: 'not-owned-by-source', name: 'aws-prod', what: '10.64.1.0/24' },
+  'source-cannot-hand-over': { code: 'source-cannot-hand-over', what: '10.64.1.0/24' },
   'source-cannot-take': { code: 'source-cannot-take', what: '10.64.1.0/24', why: 'source' },
   'source-cannot-remove': {
     code: 'source-cannot-remove',

@@ -69,6 +69,12 @@ export const importRefusals = {
     english: ({ max }) => `There are already ${max} sources; forget one that is no longer used.`,
     chinese: '导入来源数量已达上限',
   },
+  'source-cannot-hand-over': {
+    status: 409,
+    english: ({ what }) =>
+      `The other source no longer lists ${what}, so it was not handed over. Run this source again.`,
+    chinese: '另一个导入来源已不再列出该条目，因此未移交',
+  },
   'not-owned-by-source': {
     status: 409,
     english: ({ name, what }) => `The source ${name} does not own ${what}, so it cannot change it.`,

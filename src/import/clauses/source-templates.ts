@@ -5,6 +5,8 @@ export const sourceTemplates = {
   'row-removed-after': 'it will be removed after {time}',
   'row-listed-again': 'it is listed again',
   'row-adopted': 'the source adopts it',
+  'row-handed-over': 'the source {source} still lists it, and takes it over',
+  'row-of-source': 'it belongs to the source {source}',
   'row-ends-with-network': 'the cloud keeps it for itself, so it now ends with its network',
   'row-gateway-next-run':
     'it gets the gateway {ip} in the next run, once the network that it replaces is gone',

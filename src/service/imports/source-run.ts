@@ -6,19 +6,25 @@ import {
   requireFittingListing,
   results,
   type ShownRow,
-  type SourceEntry,
   type SourceTerms,
   unpackRows,
 } from '../../import/index.js'
-import type { IdempotencyKey, Source, SourceRun } from '../../ledger/index.js'
+import {
+  EntrySet,
+  FOLLOW_VERSION,
+  type IdempotencyKey,
+  type Source,
+  type SourceRun,
+} from '../../ledger/index.js'
 import type { Access } from '../access.js'
-import { allPages } from '../all-pages.js'
 import { Refused } from '../refusals.js'
 import { visitInSlices } from '../time-slicer.js'
+import { type ListedIds, termsOf } from './source-terms.js'
 import {
   type ImportMetadata,
   makeImportPlan,
   type StoredPlan,
+  saysListingIsIncomplete,
   storePlan,
   submitWithRetry,
   type Upload,
@@ -66,12 +72,15 @@ export async function planSourceRun(
   const { file } = upload
   const source = sourceToRun(access, request.name)
   requireFittingListing(source, file)
-  const terms = termsOf(access, source, request, file)
+  const { name, pruneAfterMs, adopt, force } = request
+  const isComplete = file.listing.unparsable === 0 && file.unread.count === 0
+  const settings = { name, pruneAfterMs, adopt, force, isComplete }
+  const { terms, listedIds } = termsOf(access, source, settings)
   const options = { ...upload.options, existing: 'keep', source: terms } as const
   const plan = await makeImportPlan(uploader, { ...upload, options })
   const { parts } = plan
   const about = { ...plan.about, differs: await differs(access, parts) }
-  const { name, expectedIntervalMs = source?.expectedIntervalMs ?? null } = request
+  const { expectedIntervalMs = source?.expectedIntervalMs ?? null } = request
   const run: SourceRun = {
     name,
     id: terms.id,
@@ -81,6 +90,7 @@ export async function planSourceRun(
     accounts: [...(source?.accounts.length ? source.accounts : file.listing.accounts)],
     expectedIntervalMs,
     refusedCount: countOf(parts, 'refused'),
+    ...(terms.version >= FOLLOW_VERSION && listingFactsOf(source, about, listedIds)),
   }
   if (parts.stepCount > 0) return storePlan(uploader, { ...plan, about, source: run }, keys.preview)
   const record = { type: 'source.record-run', run } as const
@@ -107,43 +117,16 @@ export async function notableRows(
   return rows.slice(0, limit)
 }
 
-function termsOf(
-  access: Access,
+/** A line that could not be read may stand for any entry, so an incomplete listing keeps those of the last run. */
+function listingFactsOf(
   source: Source | null,
-  { name, pruneAfterMs, adopt, force }: RunRequest,
-  { listing, unread }: ListingUpload['file'],
-): SourceTerms {
-  const { store } = access.service.internal
-  return {
-    name,
-    id: source?.id ?? null,
-    pruneAfterMs,
-    adopt,
-    force,
-    isComplete: listing.unparsable === 0 && unread.count === 0,
-    nowMs: access.service.nowMs(),
-    ownedEntries: () => (source === null ? [] : ownedEntries(access, source)),
-    hasSource: ({ sourceId }) =>
-      sourceId !== undefined && store.reads.sources.byId(sourceId) !== null,
-  }
-}
-
-/** An entry that the caller cannot see matches no row, so it is withheld instead of becoming missing. */
-function* ownedEntries(access: Access, { id }: Source): Generator<SourceEntry | null> {
-  const { store } = access.service.internal
-  const vrfOf = ({ vrfId }: SourceEntry['stored']): string => store.reads.vrf(vrfId)?.name ?? ''
-  for (const stored of allPages(page => store.reads.sources.networks(id, page))) {
-    const isShown = access.visibility?.showsNetwork(stored) ?? true
-    yield isShown ? { kind: 'network', vrf: vrfOf(stored), stored } : null
-  }
-  for (const stored of allPages(page => store.reads.sources.allocations(id, page))) {
-    const isShown = access.visibility?.showsContent(stored) ?? true
-    yield isShown ? { kind: 'allocation', vrf: vrfOf(stored), stored } : null
-  }
-  for (const stored of allPages(page => store.reads.sources.reservations(id, page))) {
-    const isShown = access.visibility?.showsContent(stored) ?? true
-    yield isShown ? { kind: 'reservation', vrf: vrfOf(stored), stored } : null
-  }
+  { noteSpans = [] }: ImportMetadata,
+  listedIds: ListedIds,
+): Pick<SourceRun, 'alsoListed' | 'isIncomplete'> {
+  const isIncomplete = noteSpans.some(saysListingIsIncomplete)
+  const kept = EntrySet.parse(isIncomplete ? (source?.alsoListed ?? null) : null)
+  const alsoListed = kept.with(listedIds).toText()
+  return { ...(alsoListed !== null && { alsoListed }), ...(isIncomplete && { isIncomplete }) }
 }
 
 async function differs(access: Access, parts: PlanParts): Promise<boolean> {

@@ -215,10 +215,12 @@ function createCommand({ name, about, parts, source }: Plan) {
 export function aboutText(about: ImportMetadata, bytes: number): string {
   const text = JSON.stringify({ bytes, ...about })
   if (Buffer.byteLength(text) <= ABOUT_BYTES_MAX) return text
-  const needed = about.noteSpans?.map(spans =>
-    spans?.some(([code]) => code === 'row-listing-incomplete') ? spans : null,
-  )
+  const needed = about.noteSpans?.map(spans => (saysListingIsIncomplete(spans) ? spans : null))
   return JSON.stringify({ bytes, ...about, noteSpans: needed?.some(Boolean) ? needed : undefined })
+}
+
+export function saysListingIsIncomplete(note: Spans): boolean {
+  return note?.some(([code]) => code === 'row-listing-incomplete') ?? false
 }
 
 function uploadOf({ about }: Import): ImportMetadata['upload'] {

@@ -23,4 +23,12 @@ export type SourceTerms = {
   ownedEntries(): Iterable<SourceEntry | null>
   /** Whether any source owns the entry. */
   hasSource(stored: SourceMarks): boolean
+  /** The cluster's command version. */
+  readonly version: number
+  /** Records that a row matches an existing entry which the source does not own. It may be called repeatedly. */
+  noteListed(entry: SourceEntry): void
+  /** The oldest other source whose last run listed the entry. It is always null before command version 21. */
+  heirOf(entry: SourceEntry): { readonly id: number; readonly name: string } | null
+  /** The name of the source that owns the entry, or null if none does. */
+  ownerNameOf(entry: SourceEntry): string | null
 }

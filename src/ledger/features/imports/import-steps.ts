@@ -26,6 +26,7 @@ import { createNumberPool } from '../numbers/number-pools.js'
 import { createPool } from '../pools/pools.js'
 import { createRange } from '../ranges/ranges.js'
 import { createRegion } from '../regions/regions.js'
+import { handOverEntry } from '../sources/hand-over.js'
 import { markEntry } from '../sources/marking.js'
 import { removeEntry } from '../sources/removal.js'
 import { checkStepOfSource, notForSources } from '../sources/step-guard.js'
@@ -124,7 +125,9 @@ function runSourceStep(context: CommandContext, step: SourceStep, uid: string): 
   const undo =
     step.type === 'source.remove'
       ? removeEntry(context, withOwnRevision(context, step, uid))
-      : markEntry(context, step)
+      : step.type === 'source.hand-over'
+        ? handOverEntry(context, step)
+        : markEntry(context, step)
   if (isFailure(undo)) return { decision: undo, undoRecord: null }
   return { decision: done(), undoRecord: undo && { revision: context.revision, ...undo } }
 }

@@ -1,10 +1,15 @@
 // A source is a named series of imports. It owns the networks, allocations and reservations that its imports create.
 
+import { since } from '../../declarations/command.js'
+import { FOLLOW_VERSION } from '../../declarations/command-versions.js'
 import {
+  addedLater,
   count,
+  flag,
   historyAs,
   maybe,
   notInHistory,
+  optional,
   text,
   texts,
   time,
@@ -34,6 +39,16 @@ export const Source = record({
   lastImportUid: notInHistory(maybe(text)),
   /** The rows that the last run refused. */
   refusedCount: notInHistory(count),
+  /** An `EntrySet` of what its last run listed and did not own. Their owners hand these entries over to it. */
+  alsoListed: addedLater(notInHistory(maybe(text)), () => null),
+  /** Whether a part of the last run's listing could not be read. */
+  isIncomplete: addedLater(notInHistory(flag), () => false),
+  /**
+   * These two describe the runs before the last one, which may still fail while it is applied. They are the time of the
+   * last run that succeeded, and of the first run that failed after it. Both are null before command version 21.
+   */
+  priorSuccessMs: addedLater(notInHistory(maybe(time)), () => null),
+  priorFailureMs: addedLater(notInHistory(maybe(time)), () => null),
 })
 export type Source = RecordOf<typeof Source>
 
@@ -49,5 +64,8 @@ export const SourceRun = record({
   expectedIntervalMs: maybe(count),
   /** The rows that the plan refuses. */
   refusedCount: count,
+  /** These two replace the source's values as well. They are absent if the set is empty, or the listing is complete. */
+  alsoListed: since(FOLLOW_VERSION, optional(text)),
+  isIncomplete: since(FOLLOW_VERSION, optional(flag)),
 })
 export type SourceRun = RecordOf<typeof SourceRun>

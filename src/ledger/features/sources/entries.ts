@@ -6,13 +6,15 @@ import { liveAllocation, replaceAllocation } from '../../core/claims/allocation-
 import type { Reservation } from '../../core/claims/reservation.js'
 import { replaceReservation } from '../../core/claims/reservation-life.js'
 import { reservationText } from '../../core/claims/reservation-text.js'
-import { isOwnedByRun, marksOf, withoutMarks } from '../../core/claims/source-marks.js'
+import { isOwnedByRun, marksOf, sourceOf, withoutMarks } from '../../core/claims/source-marks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Refused, refuse } from '../../core/decision.js'
 import { type Allocation, Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
+import { FOLLOW_VERSION } from '../../declarations/command-versions.js'
 import { imageOf } from '../../declarations/record.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
+import { EntrySet } from './entry-set.js'
 import type { EntryMarks, EntryReference } from './steps.js'
 
 export type Entry =
@@ -62,6 +64,7 @@ export function entryMarks({ kind, row }: Entry): EntryMarks {
 /** Replaces all of the entry's marks, and records the change. */
 export function writeMarks(context: CommandContext, { kind, row }: Entry, marks: EntryMarks): void {
   const { revision, timeMs } = context
+  if (marks.sourceId !== undefined) keepListed(context, { kind, id: row.id }, row, marks.sourceId)
   if (kind === 'allocation') {
     const after = { ...withoutMarks(row), ...marks, revision }
     replaceAllocation(context, 'allocation.updated', row, after)
@@ -75,4 +78,20 @@ export function writeMarks(context: CommandContext, { kind, row }: Entry, marks:
     const images = [imageOf(Network, row), imageOf(Network, after)] as const
     context.record('network.updated', 'network', row.id, ...images)
   }
+}
+
+/** The undo of a handover takes an entry from a source that still lists it, so that source must remain its heir. */
+function keepListed(
+  context: CommandContext,
+  { kind, id }: EntryReference,
+  before: EntryMarks,
+  newOwnerId: number,
+): void {
+  const losesEntry = before.sourceId !== newOwnerId && !isOwnedByRun(context, before)
+  if (context.version < FOLLOW_VERSION || !losesEntry || before.missingSinceMs !== undefined) return
+  const source = sourceOf(context, before)
+  if (source === null) return
+  const listed = EntrySet.parse(source.alsoListed)
+  if (listed.has({ kind, id })) return
+  context.rows.sources.save({ ...source, alsoListed: listed.with({ [kind]: [id] }).toText() })
 }

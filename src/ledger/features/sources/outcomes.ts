@@ -13,6 +13,8 @@ export type SourceRefusal =
       readonly what: string
       readonly why: 'holder' | 'source'
     }
+  /** The source that was to receive the entry no longer lists it, or was forgotten. */
+  | { readonly code: 'source-cannot-hand-over'; readonly what: string }
   | {
       readonly code: 'source-cannot-remove'
       readonly what: string

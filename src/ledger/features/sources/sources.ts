@@ -7,8 +7,11 @@ import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { deepEqual } from '../../core/no-change.js'
 import { isAdmin } from '../../core/ownership.js'
+import { FOLLOW_VERSION } from '../../declarations/command-versions.js'
 import { imageOf } from '../../declarations/record.js'
 import { SOURCES_MAX, Source, type SourceRun } from './entities.js'
+import { EntrySet } from './entry-set.js'
+import { failingSinceMs, lastSuccessMs } from './failures.js'
 
 const SOURCE_NAME = /^[a-z0-9][a-z0-9._-]{0,63}$/
 const ACCOUNTS_MAX = 1000
@@ -50,6 +53,8 @@ export function checkRun(context: CommandContext, run: SourceRun): Refused | nul
   if (accounts.length > ACCOUNTS_MAX)
     return invalid('accounts', accounts.length, `must be at most ${ACCOUNTS_MAX}`)
   if (expectedIntervalMs === 0) return invalid('expected_interval', 0, 'must be more than 0')
+  if (run.alsoListed !== undefined && !EntrySet.isText(run.alsoListed))
+    return invalid('also_listed', run.alsoListed.length, 'must be a set of entries')
   const source = context.rows.sources.byName(name)
   return (
     checkSourceName(name) ??
@@ -104,11 +109,13 @@ function checkMayUse(context: CommandContext, { name, userId }: Source): Refused
  */
 export function recordRun(
   context: CommandContext,
-  { name, format, accounts, expectedIntervalMs, refusedCount }: SourceRun,
+  run: SourceRun,
   by: { readonly uid: string | null; readonly userId: number | null },
 ): Source {
   const { rows, timeMs, revision } = context
+  const { name, format, accounts, expectedIntervalMs, refusedCount } = run
   const old = rows.sources.byName(name)
+  const hasPriorRuns = old !== null && context.version >= FOLLOW_VERSION
   const settings = { format, accounts, expectedIntervalMs }
   const isChanged = old === null || !deepEqual(old, { ...old, ...settings })
   const source: Source = {
@@ -119,6 +126,10 @@ export function recordRun(
     lastRunRevision: revision,
     lastImportUid: by.uid,
     refusedCount,
+    alsoListed: run.alsoListed ?? null,
+    isIncomplete: run.isIncomplete ?? false,
+    priorSuccessMs: hasPriorRuns ? lastSuccessMs(old) : null,
+    priorFailureMs: hasPriorRuns ? failingSinceMs(old) : null,
   }
   rows.sources.save(source)
   if (isChanged) {

@@ -16,13 +16,19 @@ export type RemoveStep = EntryReference & {
   readonly type: 'source.remove'
   readonly ifRevision: number
 }
+/** Gives the entry to another source, whose last run listed it. */
+export type HandOverStep = EntryReference & {
+  readonly type: 'source.hand-over'
+  readonly ifRevision: number | null
+  readonly toSourceId: number
+}
 /** Flags a reservation as a cloud's. It is the only one of these steps that an import without a source may have. */
 export type CloudStep = {
   readonly type: 'reservation.mark-cloud'
   readonly id: number
   readonly ifRevision: number | null
 }
-export type SourceStep = MarkStep | RemoveStep | CloudStep
+export type SourceStep = MarkStep | RemoveStep | HandOverStep | CloudStep
 
 export function isSourceStep(step: { readonly type: string }): step is SourceStep {
   return step.type.startsWith('source.') || step.type === 'reservation.mark-cloud'

@@ -1,6 +1,8 @@
 // Generators of the commands and import steps of sources.
 
 import {
+  EntrySet,
+  FOLLOW_VERSION,
   SOURCE_VERSION,
   type SourceEntryKind,
   type SourceMarks,
@@ -9,6 +11,12 @@ import {
 import type { Draw, Generators } from '../draw.js'
 
 const sourceName = (draw: Draw): string => draw.rarely('No Name', draw.oneOf('aws', 'aws', 'git'))
+
+const FIRST_IDS = Array.from({ length: 100 }, (_, index) => index + 1)
+/** What the source git lists without owning it. */
+const ALSO_LISTED = EntrySet.parse(null)
+  .with({ network: FIRST_IDS, allocation: FIRST_IDS, reservation: FIRST_IDS })
+  .toText() as string
 
 export const sourceGenerators = {
   'source.record-run': draw => ({ run: sourceRun(draw) }),
@@ -21,6 +29,7 @@ export function hasSources({ reads }: Draw): boolean {
 
 export function sourceRun(draw: Draw, name = sourceName(draw)): SourceRun {
   const source = draw.reads.sources.byName(name)
+  const isHeir = name === 'git' && (draw.reads.cluster()?.commandVersion ?? 1) >= FOLLOW_VERSION
   return {
     name,
     id: source?.id ?? null,
@@ -29,6 +38,7 @@ export function sourceRun(draw: Draw, name = sourceName(draw)): SourceRun {
     accounts: draw.oneOf([], ['123456789012']),
     expectedIntervalMs: draw.oneOf(null, 3_600_000),
     refusedCount: draw.oneOf(0, 2),
+    ...(isHeir && { alsoListed: ALSO_LISTED }),
   }
 }
 
@@ -56,5 +66,9 @@ export const sourceStepGenerators = {
   'source.mark-missing': (draw: Draw) => target(draw, true),
   'source.mark-listed': (draw: Draw) => target(draw, true),
   'source.remove': (draw: Draw) => target(draw, true),
+  'source.hand-over': (draw: Draw) => ({
+    ...target(draw, true),
+    toSourceId: draw.reads.sources.byName('git')?.id ?? 1,
+  }),
   'reservation.mark-cloud': (draw: Draw) => entryOf(draw, 'reservation', false),
 }
