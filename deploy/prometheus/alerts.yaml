@@ -194,7 +194,7 @@ groups:
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: An import source has stopped running; see ipam source list
+          summary: An import source has stopped running or keeps failing; see ipam source list
           runbook: docs/operate/troubleshooting.md#other-alerts
       - alert: IpamDnsCutOff
         expr: ipam_dns_cut_off{job="ipam"} == 1

@@ -230,7 +230,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam }
             exp_annotations:
-              summary: An import source has stopped running; see ipam source list
+              summary: An import source has stopped running or keeps failing; see ipam source list
               runbook: docs/operate/troubleshooting.md#other-alerts
 
   - name: DNS is cut off for a moment, then for long

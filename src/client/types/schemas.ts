@@ -4218,6 +4218,7 @@ export type Source = {
   readonly entry_count: number
   readonly missing_count: number
   readonly refused_count: number | null
+  readonly failing_since: string | null
   readonly overdue: boolean
 }
 

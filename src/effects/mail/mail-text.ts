@@ -97,7 +97,7 @@ const english: Translation = {
     'scope-unserved': ({ subject }) => `no node serves the DHCP scope ${subject}`,
     cluster: ({ trouble }) => firstClause(trouble?.message ?? ''),
     'source-stopped': ({ subject, figure }) =>
-      `${figure === 1 ? `the source ${subject} has` : `${figure} sources have`} stopped running (see: ipam source list)`,
+      `${figure === 1 ? `the source ${subject} has` : `${figure} sources have`} stopped running successfully (see: ipam source list)`,
   },
   unservedAdvice: 'Its clients get no address. For the reason: ipam dhcp show',
   alsoUnserved: 'Also not served',
@@ -146,7 +146,7 @@ const chinese: Translation = {
     'scope-unserved': ({ subject }) => `没有节点为 DHCP 作用域 ${subject} 提供服务`,
     cluster: ({ trouble }) => `集群需要处理：${firstClause(trouble?.message ?? '')}`,
     'source-stopped': ({ subject, figure }) =>
-      `${figure === 1 ? `导入来源 ${subject} ` : `${figure} 个导入来源`}已停止运行（查看：ipam source list）`,
+      `${figure === 1 ? `导入来源 ${subject} ` : `${figure} 个导入来源`}已停止运行或持续失败（查看：ipam source list）`,
   },
   unservedAdvice: '其客户端无法获得地址。查看原因：ipam dhcp show',
   alsoUnserved: '同样无节点服务的作用域',

@@ -60,8 +60,8 @@ export function alertMessage(alert: AlertFacts, language: Language): string {
       const listed = subject.split(NAME_SEPARATOR, SOURCES_NAMED_MAX).join(NAME_SEPARATOR)
       const names = figure > SOURCES_NAMED_MAX ? `${listed}, …` : listed
       return language === 'zh'
-        ? `以下导入来源未在预期间隔内完成运行：${names}。请检查运行导入的任务的输出`
-        : `No run has completed within the expected interval for the ${figure === 1 ? 'source' : 'sources'} ${names}. Check the output of the job that runs the import.`
+        ? `以下导入来源未在预期间隔内成功运行：${names}。请检查运行导入的任务的输出`
+        : `No run has succeeded within the expected interval for the ${figure === 1 ? 'source' : 'sources'} ${names}. Check the output of the job that runs the import.`
     }
     case 'expiry':
       return language === 'zh'

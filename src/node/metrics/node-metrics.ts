@@ -1,10 +1,11 @@
 // The metrics of Raft, the store, mail, webhooks and pending commands, under their Prometheus names.
 import type { MailJobDependencies, WebhookJobDependencies } from '../../effects/index.js'
-import { overdueNames } from '../../ledger/index.js'
+import { failingSinceMs, overdueNames } from '../../ledger/index.js'
 import {
   addCounter,
   addGauge,
   addHistogram,
+  addLabelledGauge,
   addLoopLag,
   type createRegistry,
   secondsBuckets,
@@ -272,8 +273,21 @@ export function addNodeGauges(
   addGauge(
     registry,
     'ipam_sources_overdue',
-    'Sources of imports that have not run within their expected interval',
+    'Sources of imports that have had no successful run within their expected interval',
     () => overdueNames(store.reads.sources.all(), raft.entryTimeMs()).length,
+  )
+  addLabelledGauge(
+    registry,
+    {
+      name: 'ipam_source_failing_since_seconds',
+      help: 'Unix time since which every run of the source has failed',
+      labels: ['source'],
+    },
+    () =>
+      store.reads.sources.all().flatMap(source => {
+        const sinceMs = failingSinceMs(source)
+        return sinceMs === null ? [] : [{ labels: { source: source.name }, value: sinceMs / 1000 }]
+      }),
   )
   for (const [name, description] of [
     ['changes', 'changes (history)'],

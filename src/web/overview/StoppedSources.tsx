@@ -13,7 +13,7 @@ const sourcesKey = liveQueryKey('sources')
 // A source becomes overdue with time, and the alert that follows is a change.
 refreshWhen(sourcesKey, () => 'soon')
 
-/** The import sources that have not run within their expected interval. */
+/** The import sources that have had no successful run within their expected interval. */
 export function useStoppedSources(): readonly Source[] {
   const sources = useData(sourcesKey, { path: '/api/v1/sources' })
   return sources?.filter(({ overdue }) => overdue) ?? []
@@ -25,11 +25,13 @@ export function StoppedSources({ sources }: { readonly sources: readonly Source[
     <section id="sources">
       <h2>{t('sourcesStoppedTitle')}</h2>
       <ul>
-        {shown.map(({ name, last_run_at: lastRunAt }) => (
+        {shown.map(({ name, last_run_at: lastRunAt, failing_since: failingSince }) => (
           <li key={name}>
             <span className="cut grow">{name}</span>
-            <span className="soon-word" title={exactTime(lastRunAt)}>
-              {t('sourceLastRan', { when: formatRelativeTime(lastRunAt) })}
+            <span className="soon-word" title={exactTime(failingSince ?? lastRunAt)}>
+              {failingSince
+                ? t('sourceBeganToFail', { when: formatRelativeTime(failingSince) })
+                : t('sourceLastRan', { when: formatRelativeTime(lastRunAt) })}
             </span>
           </li>
         ))}

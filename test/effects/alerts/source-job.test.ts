@@ -2,12 +2,20 @@
 import type { Test } from 'tap'
 import { SourceJob } from '../../../src/effects/index.js'
 import { composeMail } from '../../../src/effects/mail/mail-text.js'
-import { type Alert, COMMAND_VERSION, NOWHERE } from '../../../src/ledger/index.js'
+import {
+  type Alert,
+  COMMAND_VERSION,
+  failingSinceMs,
+  NOWHERE,
+  type SourceRun,
+} from '../../../src/ledger/index.js'
 import { openGateway } from '../../support/store-gateway.js'
 import { t } from '../../support/tap.js'
 import { AlertingWorld, DAY_MS, HOUR_MS, SECOND_MS } from './alerting-world.js'
 
 const MINUTE_MS = 60 * SECOND_MS
+
+type Faults = Partial<Pick<SourceRun, 'refusedCount' | 'isIncomplete'>>
 
 async function start(t: Test) {
   const world = new AlertingWorld(await openGateway(t, COMMAND_VERSION))
@@ -23,9 +31,13 @@ async function start(t: Test) {
     entryTimeMs: () => world.gateway.timeMs,
   })
   t.teardown(() => job.close())
-  const recordRun = (name: string, expectedIntervalMs: number | null): void => {
+  const recordRun = (
+    name: string,
+    expectedIntervalMs: number | null,
+    faults: Faults = {},
+  ): void => {
     const { id = null, lastRunRevision = 0 } = world.reads.sources.byName(name) ?? {}
-    const facts = { format: 'table', accounts: [], expectedIntervalMs, refusedCount: 0 }
+    const facts = { format: 'table', accounts: [], expectedIntervalMs, refusedCount: 0, ...faults }
     world.apply({ type: 'source.record-run', run: { name, id, lastRunRevision, ...facts } })
   }
   const subjectsAfter = async (durationMs: number): Promise<string[]> => {
@@ -49,6 +61,25 @@ t.test('an hourly source is reported after 90 minutes, and until its next run', 
   const settings = { smtpFrom: null, alertEmail: 'noc@example.com' }
   const context = { settings, clusterUuid: 'c-1', vrfName: '', nowMs: 0, locale: 'en' } as const
   t.match(composeMail(world.alerts()[0] as Alert, context).subject, /source aws has stopped/)
+})
+
+t.test('runs that fail do not count, until one succeeds', async t => {
+  const { world, recordRun, subjectsAfter } = await start(t)
+  const failingSince = () => world.reads.sources.all().map(failingSinceMs)
+  recordRun('aws', HOUR_MS)
+  await subjectsAfter(HOUR_MS)
+  const firstFailureMs = world.gateway.timeMs
+  recordRun('aws', HOUR_MS, { refusedCount: 1 })
+  recordRun('new', HOUR_MS, { refusedCount: 1 })
+  t.same(await subjectsAfter(29 * MINUTE_MS), [])
+  t.same(await subjectsAfter(31 * MINUTE_MS), ['aws'])
+  recordRun('aws', HOUR_MS, { isIncomplete: true })
+  recordRun('new', HOUR_MS, { refusedCount: 1 })
+  t.same(await subjectsAfter(31 * MINUTE_MS), ['aws, new'])
+  t.same(failingSince(), [firstFailureMs, firstFailureMs])
+  recordRun('aws', HOUR_MS)
+  t.same(await subjectsAfter(5 * SECOND_MS), ['new'])
+  t.same(failingSince(), [null, firstFailureMs])
 })
 
 t.test('a short interval has five minutes of grace, and no interval raises nothing', async t => {

@@ -80,7 +80,7 @@ t.test("a source's entries and runs", { skip: noBrowser }, async t => {
     await route.fulfill({ json: [{ ...source, overdue: true }] })
   })
   await open('overview')
-  await page.getByText('One import source has stopped running.').waitFor()
+  await page.getByText('One import source has stopped running or keeps failing.').waitFor()
   await page.locator('#sources li', { hasText: /git.*last ran/ }).waitFor()
   await page.unrouteAll({ behavior: 'wait' })
 

@@ -36,6 +36,7 @@ const sourceColumns = (nowMs: number): readonly Column<Api.Source>[] => [
     value: row => lastRunText(row, nowMs),
     colour: row => (row.overdue ? 'bad' : null),
   },
+  { title: 'FAILING SINCE', value: failingText, colour: () => 'bad', sparse: true },
   { title: 'EXPECTED', value: intervalText, sparse: true },
   { title: 'OWNER', value: row => row.owner, wide: true },
   { title: 'FORMAT', value: row => row.format, wide: true },
@@ -150,6 +151,7 @@ function describe(source: Api.Source, nowMs: number): string {
     missing: source.missing_count,
     refused: source.refused_count,
     'last run': `${localTime(source.last_run_at)}, ${lastRunText(source, nowMs)}`,
+    'failing since': failingText(source),
     'last import': source.last_import_id,
     expected: intervalText(source),
   })
@@ -160,6 +162,10 @@ function lastRunText({ last_run_at: time, overdue }: Api.Source, nowMs: number):
   const [unit, size] = UNITS.find(([, size]) => seconds >= size) ?? ['second', 1]
   const age = unit === 'second' ? 'just now' : `${counted(Math.floor(seconds / size), unit)} ago`
   return overdue ? `${age} (overdue)` : age
+}
+
+function failingText({ failing_since: time }: Api.Source): string | null {
+  return time ? localTime(time) : null
 }
 
 function intervalText({ expected_interval_seconds: seconds }: Api.Source): string | null {

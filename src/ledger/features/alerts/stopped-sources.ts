@@ -1,8 +1,9 @@
-// The alert about sources that were given an expected interval and have not run within it.
+// The alert about sources that were given an expected interval and have had no successful run within it.
 
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, done } from '../../core/decision.js'
 import type { Source } from '../sources/entities.js'
+import { lastSuccessMs } from '../sources/failures.js'
 import { reconcileNamed } from './alerts.js'
 
 const GRACE_MS_MIN = 5 * 60_000
@@ -11,9 +12,10 @@ const GRACE_MS_MIN = 5 * 60_000
  * The grace period lets a timer fire late and a run take its time, but is too short to hide a skipped hourly run.
  * @returns Infinity if the source has no expected interval
  */
-export function overdueFromMs({ lastRunMs, expectedIntervalMs: intervalMs }: Source): number {
+export function overdueFromMs(source: Source): number {
+  const intervalMs = source.expectedIntervalMs
   if (intervalMs === null) return Number.POSITIVE_INFINITY
-  return lastRunMs + intervalMs + Math.max(GRACE_MS_MIN, Math.floor(intervalMs / 2))
+  return lastSuccessMs(source) + intervalMs + Math.max(GRACE_MS_MIN, Math.floor(intervalMs / 2))
 }
 
 export function isOverdue(source: Source, timeMs: number): boolean {

@@ -2,6 +2,7 @@
 import { Type } from '@sinclair/typebox'
 import {
   claimText,
+  failingSinceMs,
   formatAddress,
   formatCidr,
   isOverdue,
@@ -13,7 +14,8 @@ import {
   type SeenSource,
   sourceEntryTypes,
 } from '../../../../service/index.js'
-import { idSchema, stringOrNull } from '../../../answer/schema-parts.js'
+import { idSchema, nullableTimestampSchema, stringOrNull } from '../../../answer/schema-parts.js'
+import { timestampOrNull } from '../../../answer/timestamps.js'
 import { nullableTimestampField, timestampField, view } from '../../../answer/view.js'
 import type { Call } from '../../../call.js'
 import { formatId } from '../../../request/ids.js'
@@ -65,10 +67,17 @@ export const Source = view<SeenSource, Call>('Source', {
     }),
     ({ source, isWhole }) => (isWhole ? source.refusedCount : null),
   ],
+  failing_since: [
+    {
+      ...nullableTimestampSchema,
+      description: `Since when every run has had refused rows or an incomplete listing; null if the last run succeeded. Also ${onlyIfWhole}`,
+    },
+    ({ source, isWhole }) => timestampOrNull(isWhole ? failingSinceMs(source) : null),
+  ],
   overdue: [
     Type.Boolean({
       description:
-        'Whether its expected interval and a grace period have passed since the last run.',
+        'Whether its expected interval and a grace period have passed since the last successful run.',
     }),
     ({ source }, { app }) => isOverdue(source, app.nowMs()),
   ],
