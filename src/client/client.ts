@@ -271,6 +271,7 @@ export class Client {
     if (request.file !== undefined)
       headers['content-type'] = request.fileType ?? 'application/octet-stream'
     if (request.ifMatch !== undefined) headers['if-match'] = `"${request.ifMatch}"`
+    if (request.prefer !== undefined) headers.prefer = request.prefer
     return headers
   }
 }

@@ -26,6 +26,9 @@ export const requestHeaders = {
   'If-Match': text('Only if the entity still has this ETag.'),
   'If-None-Match': text('Only if the entity no longer has this ETag.'),
   'Last-Event-ID': text('Resumes after this event; wins over `after`.'),
+  Prefer: text(
+    "With `check`, the listing is only compared: no preview is stored, and no run is recorded. Whoever may read the whole plan can also check another user's source.",
+  ),
   'Accept-Language': text('The language of messages: English or Chinese.'),
   'X-Request-Id': text('Names the request in the log and in the answer.'),
 } satisfies Record<string, Header>

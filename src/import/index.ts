@@ -17,6 +17,7 @@ export { formatFamilyOf, type Listing } from './listing.js'
 export { type Loss, lossKinds } from './loss.js'
 export { readOldServer } from './old-server.js'
 export { type ListPiece, packList, unpackList } from './packed-list.js'
+export { PackedRows, RowPacker } from './packed-rows.js'
 export { groupKept, type KeptGroup } from './plan/addresses/kept-groups.js'
 export type { KeptAddress } from './plan/addresses/mentions.js'
 export { isDhcpMarker } from './plan/dns/client-names.js'
@@ -30,8 +31,8 @@ export {
   type RehearsedPlan,
   rehearsedPlan,
 } from './plan/rehearsed-plan.js'
+export { afterExclusions, isExcluded } from './plan/sources/exclusions.js'
 export { type ListingFault, ListingRefused, requireFittingListing } from './plan/sources/guards.js'
-export { reportsDifference } from './plan/sources/source-plan.js'
 export type { SourceEntry, SourceTerms } from './plan/sources/types.js'
 export { type Reason, reasonOf, type ShownRow, unpackRows } from './plan/stored-rows.js'
 export {

@@ -197,6 +197,7 @@ export { omitUndefined } from './omit-undefined.js'
 export { orAborted } from './or-aborted.js'
 export { isMissingFile, pathExists } from './path-exists.js'
 export { escapeControls } from './plain-text.js'
+export { reportsDifference } from './reasons/import-difference.js'
 export {
   asReason,
   because,

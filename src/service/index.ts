@@ -248,7 +248,7 @@ export {
   type RunKeys,
   type RunRequest,
   sourceToRun,
-  type UnchangedRun,
+  type UnstoredRun,
 } from './imports/source-run.js'
 export {
   type ImportMetadata,

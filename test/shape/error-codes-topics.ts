@@ -226,7 +226,7 @@ export const topics: readonly Topic[] = [
       'listing-other-format':
         'The listing has another format than the earlier runs of its source. Use another source, or forget this one and adopt its entries again.',
       'listing-other-account':
-        'The listing has networks of another cloud account than the earlier runs of its source. Check the credentials with which it was made.',
+        'The listing has only networks of other cloud accounts than that of its source. Check the credentials with which it was made.',
       'listing-matches-nothing':
         "The listing has none of the source's entries, as one from another region would. If it is correct, repeat the run with `--force`.",
       'listing-lacks-too-much':

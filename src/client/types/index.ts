@@ -48,6 +48,8 @@ export type Filters<P extends keyof Paths> =
 
 export type RequestOptions = {
   readonly ifMatch?: string | number | undefined
+  /** Sent as the header Prefer, which a server may ignore. */
+  readonly prefer?: string | undefined
   /** Default: a new one for each call. */
   readonly idempotencyKey?: string
   /** Sent as Request-Timeout. */

@@ -15,6 +15,7 @@ const ALLOWED_HEADERS = [
   'If-None-Match',
   'IPAM-Action-Id',
   'Last-Event-ID',
+  'Prefer',
   'Request-Timeout',
   'X-Request-Id',
   'X-Total-Count',

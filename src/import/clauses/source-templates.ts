@@ -7,6 +7,7 @@ export const sourceTemplates = {
   'row-adopted': 'the source adopts it',
   'row-handed-over': 'the source {source} still lists it, and takes it over',
   'row-of-source': 'it belongs to the source {source}',
+  'row-excluded': 'the run excludes {cidr}',
   'row-ends-with-network': 'the cloud keeps it for itself, so it now ends with its network',
   'row-gateway-next-run':
     'it gets the gateway {ip} in the next run, once the network that it replaces is gone',

@@ -1,8 +1,11 @@
 // Plans a source's run. A run that has steps is stored as a preview; one that has none is only recorded.
+// A check is neither stored nor recorded.
 import {
+  afterExclusions,
   type Listing,
+  PackedRows,
   type PlanParts,
-  reportsDifference,
+  RowPacker,
   requireFittingListing,
   results,
   type ShownRow,
@@ -10,12 +13,14 @@ import {
   unpackRows,
 } from '../../import/index.js'
 import {
+  type Cidr,
   EntrySet,
   FOLLOW_VERSION,
   type IdempotencyKey,
   type Source,
   type SourceRun,
 } from '../../ledger/index.js'
+import { reportsDifference } from '../../lib/index.js'
 import type { Access } from '../access.js'
 import { Refused } from '../refusals.js'
 import { visitInSlices } from '../time-slicer.js'
@@ -31,15 +36,27 @@ import {
   type Uploader,
 } from './store-plan.js'
 
+const RESULTS_BY_PRIORITY: readonly ShownRow['result'][] = [
+  'refused',
+  'remove',
+  'missing',
+  'change',
+  'add',
+  'left-out',
+]
+
 export type RunRequest = Pick<SourceTerms, 'name' | 'pruneAfterMs' | 'adopt' | 'force'> & {
   /** null clears the interval, and undefined keeps it. */
   readonly expectedIntervalMs: number | null | undefined
   /** Whether a run without steps stays unrecorded. */
   readonly isPreview: boolean
+  /** A check stores nothing, even if it has steps. */
+  readonly isCheck: boolean
+  readonly excluded: readonly Cidr[]
 }
 /** A run may end in either of two commands, and each needs a key of its own. */
 export type RunKeys = Readonly<Record<'preview' | 'record', IdempotencyKey | null>>
-export type UnchangedRun = {
+export type UnstoredRun = {
   readonly about: ImportMetadata
   readonly parts: PlanParts
   readonly replayedFrom: number | null
@@ -47,12 +64,14 @@ export type UnchangedRun = {
 type ListingUpload = Upload & { readonly file: { readonly listing: Listing } }
 
 /** Call `read` first. @returns null before its first run @throws Refused */
-export function sourceToRun(access: Access, name: string): Source | null {
+export function sourceToRun(access: Access, { name, isCheck }: RunRequest): Source | null {
   const { reads } = access.service.internal.store
   const source = reads.sources.byName(name)
   if (source === null) return null
   const isAdmin = access.rights?.permits('admin') ?? true
-  if (!isAdmin && source.userId !== access.caller?.user.id)
+  // Whoever reads the whole plan sees every source anyway.
+  const mayCheck = isCheck && access.rights?.visible === null
+  if (!isAdmin && !mayCheck && source.userId !== access.caller?.user.id)
     throw new Refused({ code: 'source-not-yours', name })
   // A plan that is made now would see only a part of that run's changes.
   const last = source.lastImportUid === null ? null : reads.imports.import(source.lastImportUid)
@@ -67,19 +86,21 @@ export async function planSourceRun(
   upload: ListingUpload,
   request: RunRequest,
   keys: RunKeys,
-): Promise<StoredPlan | UnchangedRun> {
+): Promise<StoredPlan | UnstoredRun> {
   const { access } = uploader
   const { file } = upload
-  const source = sourceToRun(access, request.name)
+  const source = sourceToRun(access, request)
   requireFittingListing(source, file)
-  const { name, pruneAfterMs, adopt, force } = request
+  const { name, pruneAfterMs, adopt, force, excluded } = request
   const isComplete = file.listing.unparsable === 0 && file.unread.count === 0
   const settings = { name, pruneAfterMs, adopt, force, isComplete }
-  const { terms, listedIds } = termsOf(access, source, settings)
+  const { terms, listedIds } = termsOf(access, source, settings, excluded)
+  const rows = await includedRows(access, file.rows, excluded)
   const options = { ...upload.options, existing: 'keep', source: terms } as const
-  const plan = await makeImportPlan(uploader, { ...upload, options })
+  const plan = await makeImportPlan(uploader, { ...upload, file: { ...file, rows }, options })
   const { parts } = plan
   const about = { ...plan.about, differs: await differs(access, parts) }
+  if (request.isCheck) return { about, parts, replayedFrom: null }
   const { expectedIntervalMs = source?.expectedIntervalMs ?? null } = request
   const run: SourceRun = {
     name,
@@ -100,21 +121,36 @@ export async function planSourceRun(
   return { about, parts, replayedFrom }
 }
 
-/** The first `limit` rows that are not `same`. @param rowsOfPart gives a part's rows in their stored form */
+/**
+ * Up to `limit` rows that are not `same`, in the plan's order. If there are more, the most important results go first.
+ * @param rowsOfPart gives a part's rows in their stored form
+ */
 export async function notableRows(
   access: Access,
-  { counts }: ImportMetadata,
+  about: ImportMetadata,
   rowsOfPart: (part: number) => string | undefined,
   limit: number,
 ): Promise<ShownRow[]> {
+  const wanted = new Map<ShownRow['result'], number>()
+  let room = limit
+  for (const result of RESULTS_BY_PRIORITY) {
+    const count = Math.min(room, countOf(about, result))
+    wanted.set(result, count)
+    room -= count
+  }
   const rows: ShownRow[] = []
   const collect = ([part, ofPart]: readonly [number, readonly number[]]): void => {
-    const isNotable = ofPart.some((count, at) => count > 0 && results[at] !== 'same')
-    const packed = isNotable && rows.length < limit && rowsOfPart(part)
-    if (packed) rows.push(...unpackRows(packed).filter(({ result }) => result !== 'same'))
+    const hasWantedRows = results.some((result, at) => ofPart[at] && wanted.get(result))
+    const packed = hasWantedRows && rowsOfPart(part)
+    for (const row of packed ? unpackRows(packed) : []) {
+      const countLeft = wanted.get(row.result) ?? 0
+      if (countLeft === 0) continue
+      wanted.set(row.result, countLeft - 1)
+      rows.push(row)
+    }
   }
-  await visitInSlices(access, counts.entries(), collect, 1)
-  return rows.slice(0, limit)
+  await visitInSlices(access, about.counts.entries(), collect, 1)
+  return rows
 }
 
 /** A line that could not be read may stand for any entry, so an incomplete listing keeps those of the last run. */
@@ -127,6 +163,20 @@ function listingFactsOf(
   const kept = EntrySet.parse(isIncomplete ? (source?.alsoListed ?? null) : null)
   const alsoListed = kept.with(listedIds).toText()
   return { ...(alsoListed !== null && { alsoListed }), ...(isIncomplete && { isIncomplete }) }
+}
+
+async function includedRows(
+  access: Access,
+  rows: PackedRows,
+  excluded: readonly Cidr[],
+): Promise<PackedRows> {
+  if (excluded.length === 0) return rows
+  const packer = new RowPacker()
+  await visitInSlices(access, rows.all(), ([, row]) => {
+    const kept = afterExclusions(row, excluded)
+    if (kept !== null) packer.add(kept)
+  })
+  return new PackedRows(packer.finish())
 }
 
 async function differs(access: Access, parts: PlanParts): Promise<boolean> {
@@ -142,6 +192,9 @@ async function differs(access: Access, parts: PlanParts): Promise<boolean> {
   return isFound
 }
 
-function countOf({ counts }: PlanParts, result: ShownRow['result']): number {
+function countOf(
+  { counts }: Pick<PlanParts | ImportMetadata, 'counts'>,
+  result: ShownRow['result'],
+): number {
   return counts.reduce((sum, ofPart) => sum + (ofPart[results.indexOf(result)] ?? 0), 0)
 }

@@ -1,6 +1,7 @@
 // Tells the planner about a source and its neighbours, and collects what the run lists without owning it.
-import type { SourceEntry, SourceTerms } from '../../import/index.js'
+import { isExcluded, type SourceEntry, type SourceTerms } from '../../import/index.js'
 import {
+  type Cidr,
   EntrySet,
   FOLLOW_VERSION,
   networkRange,
@@ -24,6 +25,7 @@ export function termsOf(
   access: Access,
   source: Source | null,
   settings: Settings,
+  excluded: readonly Cidr[],
 ): { readonly terms: SourceTerms; readonly listedIds: ListedIds } {
   const { reads } = access.service.internal.store
   const id = source?.id ?? null
@@ -38,7 +40,7 @@ export function termsOf(
     id,
     version,
     nowMs: access.service.nowMs(),
-    ownedEntries: () => (source === null ? [] : ownedEntries(access, source)),
+    ownedEntries: () => (source === null ? [] : ownedEntries(access, source, excluded)),
     hasSource: stored => ownerOf(stored) !== undefined,
     ownerNameOf: ({ stored }) => ownerOf(stored)?.name ?? null,
     noteListed: entry => {
@@ -76,20 +78,26 @@ function placeOf({ service }: Access, { kind, stored }: SourceEntry): Place {
   return placeOfContent(network, network?.vrfId ?? stored.vrfId, { family, first, last })
 }
 
-/** An entry that the caller cannot see matches no row, so it is withheld instead of becoming missing. */
-function* ownedEntries(access: Access, { id }: Source): Generator<SourceEntry | null> {
+/** An entry that the caller cannot see or has excluded matches no row, so it is withheld instead of becoming missing. */
+function* ownedEntries(
+  access: Access,
+  { id }: Source,
+  excluded: readonly Cidr[],
+): Generator<SourceEntry | null> {
   const { store } = access.service.internal
   const vrfOf = ({ vrfId }: SourceEntry['stored']): string => store.reads.vrf(vrfId)?.name ?? ''
+  const unlessExcluded = (entry: SourceEntry): SourceEntry | null =>
+    isExcluded(entry, excluded) ? null : entry
   for (const stored of allPages(page => store.reads.sources.networks(id, page))) {
     const isShown = access.visibility?.showsNetwork(stored) ?? true
-    yield isShown ? { kind: 'network', vrf: vrfOf(stored), stored } : null
+    yield isShown ? unlessExcluded({ kind: 'network', vrf: vrfOf(stored), stored }) : null
   }
   for (const stored of allPages(page => store.reads.sources.allocations(id, page))) {
     const isShown = access.visibility?.showsContent(stored) ?? true
-    yield isShown ? { kind: 'allocation', vrf: vrfOf(stored), stored } : null
+    yield isShown ? unlessExcluded({ kind: 'allocation', vrf: vrfOf(stored), stored }) : null
   }
   for (const stored of allPages(page => store.reads.sources.reservations(id, page))) {
     const isShown = access.visibility?.showsContent(stored) ?? true
-    yield isShown ? { kind: 'reservation', vrf: vrfOf(stored), stored } : null
+    yield isShown ? unlessExcluded({ kind: 'reservation', vrf: vrfOf(stored), stored }) : null
   }
 }

@@ -1,19 +1,9 @@
 // The verdict of `ipam import --check`: whether the address plan differs from the file.
 import type { Client } from '../../../client/index.js'
+import { reportsDifference } from '../../../lib/index.js'
 import { CommandError, exitCodes } from '../../errors.js'
 import { ROWS_PATH } from './import-rows.js'
 import type { Import } from './import-run.js'
-
-/** The reasons of a row whose entry exists with other values that the import would keep, or whose address is in use. */
-const DIFFERENCES: readonly (string | null)[] = [
-  'row-differs',
-  'row-empty-here',
-  'row-empty-in-file',
-  'row-in-use',
-  'row-in-use-as',
-  'row-export-changed',
-  'row-export-gone',
-]
 
 /** For an import without a source. The response to a source's run has the answer itself. */
 export async function previewDiffers(
@@ -23,7 +13,7 @@ export async function previewDiffers(
   if (steps > 0) return true
   if (summary['left-out'] === 0) return false
   const rows = await client.fetchAllPages(ROWS_PATH, { result: 'left-out' }, { id })
-  return rows.some(row => row.reason_parts.some(({ code }) => DIFFERENCES.includes(code)))
+  return rows.some(row => reportsDifference(row.reason_parts))
 }
 
 export function differenceError(): CommandError {

@@ -2,7 +2,7 @@
 import type { Command } from 'commander'
 import type { Answer, Client } from '../../../client/index.js'
 import { UsageError } from '../../errors.js'
-import { seconds } from '../../parse.js'
+import { nonEmptyList, seconds } from '../../parse.js'
 import { formOf, type Source, type UploadOptions } from './import-upload.js'
 import { sourceName } from './source-support.js'
 
@@ -16,7 +16,10 @@ export type SourceOptions = {
   readonly expectEvery?: number
   readonly adopt?: boolean
   readonly force?: boolean
+  readonly exclude?: readonly string[]
 }
+
+type RunTerms = { readonly name: string; readonly isPreview: boolean; readonly isCheck: boolean }
 
 export function withSourceOptions(command: Command): Command {
   return command
@@ -35,6 +38,11 @@ export function withSourceOptions(command: Command): Command {
       'with --source, raise an alert if the source stops running at this interval, such as 1h; 0s turns that off',
       seconds,
     )
+    .option(
+      '--exclude <cidr>',
+      "with --source, leave out the rows inside this CIDR, and keep the source's entries there as they are (repeatable)",
+      nonEmptyList,
+    )
     .option('--adopt', 'with --source, also own matching entries that have no source or holder')
     .option(
       '--force',
@@ -45,26 +53,28 @@ export function withSourceOptions(command: Command): Command {
 /** @throws UsageError */
 export function requireSourceForItsOptions(options: SourceOptions): void {
   if (options.source !== undefined) return
-  const { pruneAfter, expectEvery, adopt, force } = options
-  const flags = { 'prune-after': pruneAfter, 'expect-every': expectEvery, adopt, force }
+  const { pruneAfter, expectEvery, adopt, force, exclude } = options
+  const flags = { 'prune-after': pruneAfter, 'expect-every': expectEvery, adopt, force, exclude }
   for (const [flag, value] of Object.entries(flags))
     if (value !== undefined) throw new UsageError(`--${flag} needs --source NAME`)
 }
 
-/** Uploads the listing. The server stores a preview if there are changes, and otherwise records the run. */
+/** Uploads the listing. Except in a check, the server stores a preview if there are changes, and otherwise records the run. */
 export async function startRun(
   client: Client,
   listing: Source,
   options: UploadOptions & SourceOptions,
-  { name, isPreview }: { readonly name: string; readonly isPreview: boolean },
+  { name, isPreview, isCheck }: RunTerms,
 ): Promise<Run> {
   const choices = {
     prune_after_seconds: options.pruneAfter,
     expected_interval_seconds: options.expectEvery,
     adopt: options.adopt,
     force: options.force,
+    exclude: options.exclude?.join(','),
     preview: isPreview,
   }
   const form = await formOf(listing, options, choices)
-  return client.call({ method: 'POST', path: RUNS_PATH, params: { name }, ...form })
+  const prefer = isCheck ? 'check' : undefined
+  return client.call({ method: 'POST', path: RUNS_PATH, params: { name }, prefer, ...form })
 }

@@ -153,8 +153,12 @@ export function importCommand(io: ProcessIo): Command {
             showStatus(io, text),
           )
     const { source: name } = options
+    // With --dry-run, the preview is stored as usual, so that it can be applied.
+    const isCheck = options.check === true && options.dryRun !== true
     const run =
-      name === undefined ? null : await startRun(client, listing, options, { name, isPreview })
+      name === undefined
+        ? null
+        : await startRun(client, listing, options, { name, isPreview, isCheck })
     const planned = run === null ? await upload(client, listing, options) : run.import
     const noteParts = (planned ?? run)?.note_parts
     io.stderr(unlistedFilesText(listing, output.format === 'csv' ? [] : noteParts))

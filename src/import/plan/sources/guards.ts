@@ -50,8 +50,10 @@ export function requireFittingListing(
       'listing-other-format',
       `The listing has the format ${kind}, but the source ${name} reads the format ${format}. ${advice}`,
     )
-  const other = listing.accounts.find(account => !accounts.includes(account))
-  if (other !== undefined && accounts.length > 0)
+  // A listing also names the owners of the subnets that are shared with its account.
+  const [other] = listing.accounts
+  const hasOwnAccount = listing.accounts.some(account => accounts.includes(account))
+  if (other !== undefined && accounts.length > 0 && !hasOwnAccount)
     throw new ListingRefused(
       'listing-other-account',
       `The listing has networks of the account ${other}, but the source ${name} belongs to ${accounts.join(', ')}. ${advice}`,

@@ -19,7 +19,7 @@ export type SourceTerms = {
   /** False if a line was unread or unparsable. Such a line may list any entry. */
   readonly isComplete: boolean
   readonly nowMs: number
-  /** The source's live entries that the caller may see, networks first. Yields null for the others. */
+  /** The source's live entries that the caller may see and the run does not exclude, networks first. Yields null for the others. */
   ownedEntries(): Iterable<SourceEntry | null>
   /** Whether any source owns the entry. */
   hasSource(stored: SourceMarks): boolean

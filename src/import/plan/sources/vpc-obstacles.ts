@@ -39,13 +39,18 @@ export class VpcObstacles {
     private readonly sourceId: number | null,
   ) {}
 
-  /** Whether an earlier run has accepted this VPC. What people have added to it since does not undo that. */
+  /**
+   * Whether an earlier run has accepted this VPC. What people have added to it since does not undo that. The run may be
+   * another source's, because an account lists a VPC that is shared with it, but only some of its subnets.
+   */
   isEstablished(vpc: Vpc): boolean {
     const { exact, inside } = this.state.surroundings(this.vrf, formatCidr(vpc.cidr), EXAMINED_MAX)
     if (exact === null) return false
-    const isOwnPart = (network: Network): boolean =>
-      this.#owns(network) && vpcIdOf(network) === (vpc.id?.toLowerCase() ?? null)
-    return isOwnPart(exact) || inside.some(isOwnPart)
+    const id = vpc.id?.toLowerCase() ?? null
+    const isAcceptedPart = (network: Network): boolean =>
+      vpcIdOf(network) === id &&
+      (id === null ? this.#owns(network) : network.sourceId !== undefined)
+    return isAcceptedPart(exact) || inside.some(isAcceptedPart)
   }
 
   /** @returns a description of the first entry that is in the way, or null if the VPC fits */

@@ -136,7 +136,7 @@ t.test('every run of a listing that is not read completely fails, and names the 
   const preview = await check([`${run('typo-moved.yaml')} --dry-run --json`, 1, cause])
   await check(
     [`import --apply ${JSON.parse(preview).import_id}`, 1, /Imported; .*error: .*gatway/s],
-    ['source list', 0, /git +4 +0/],
+    ['source list', 0, /FAILING SINCE\ngit +4 +0/],
     [`${run('plan.yaml')} --yes`, 0, /1 remove/],
     [`${run('typo-moved.yaml')} --yes`, 1, /Imported; .*error: .*gatway/s],
     ['import typo.yaml --yes', 0, /1 unread/],
@@ -168,7 +168,7 @@ t.test('a source whose every run is stopped becomes overdue', async t => {
   await check(['import networks.csv --source git --expect-every 1h --yes', 0])
   gateway.timeMs += 2 * HOUR_MS
   await check(
-    ['import empty.csv --source git --yes --force', 1, /error: /],
+    ['import empty.csv --source git --yes --force', 1, /even with force.*ipam source show git/],
     ['import empty.csv --source git --check', 1],
     ['import networks.csv one.csv --source git --dry-run', 0],
     ['import networks.csv --source git --check', 0],
@@ -178,10 +178,29 @@ t.test('a source whose every run is stopped becomes overdue', async t => {
   )
 })
 
+t.test('checks leave a preview in place, and a run can exclude CIDRs', async t => {
+  const { check } = await start(t)
+  const run = (file: string) => `import networks.csv ${file} --source git`
+  await check([`${run('one.csv')} --yes`, 0])
+  const preview = await check([`${run('both.csv')} --check --dry-run --json`, 5])
+  for (let count = 0; count < 3; count++) await check([`${run('renamed.csv')} --check`, 5, /web-9/])
+  await check(
+    [`import --apply ${JSON.parse(preview).import_id}`, 0],
+    [`${run('bad.csv')} --check`, 1],
+    [`${run('bad.csv')} --check --exclude 10.0.0.0/32 --exclude 10.0.0.6/32`, 0, /excludes/],
+  )
+})
+
 t.test('options that make no sense are refused with the cause', async t => {
   const { check } = await start(t)
   const run = 'import networks.csv --yes'
-  for (const flag of ['--prune-after 0s', '--expect-every 1h', '--adopt', '--force'])
+  for (const flag of [
+    '--prune-after 0s',
+    '--expect-every 1h',
+    '--adopt',
+    '--force',
+    '--exclude ::/0',
+  ])
     await check([`${run} ${flag}`, 2, new RegExp(`${flag.split(' ')[0]} needs --source`)])
   for (const time of ['7', '1w', '-1d', '1.5d'])
     await check([`${run} --source git --prune-after ${time}`, 2, /like 30m, 12h or 7d/])

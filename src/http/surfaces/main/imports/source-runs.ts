@@ -1,8 +1,9 @@
 // POST /api/v1/sources/{name}/runs: compares a source's listing with the plan. The import routes apply the result.
 
 import { type Static, Type } from '@sinclair/typebox'
-import { ListingRefused, type ShownRow } from '../../../../import/index.js'
-import { checkSourceName } from '../../../../ledger/index.js'
+import { FileRefused, ListingRefused, type ShownRow } from '../../../../import/index.js'
+import { type Cidr, checkSourceName, formatCidr, parseCidr } from '../../../../ledger/index.js'
+import { commaSeparated, isFailure } from '../../../../lib/index.js'
 import {
   type ImportMetadata,
   notableRows,
@@ -13,11 +14,11 @@ import {
   type RunRequest,
   type StoredPlan,
   sourceToRun,
-  type UnchangedRun,
+  type UnstoredRun,
 } from '../../../../service/index.js'
 import { ApiError, invalidValueError } from '../../../answer/api-error.js'
 import { jsonWriter } from '../../../answer/json-writer.js'
-import { noExtraFields } from '../../../answer/schema-parts.js'
+import { noExtraFields, singleLineOptions } from '../../../answer/schema-parts.js'
 import { replayHeaders } from '../../../answer/send.js'
 import type { Call } from '../../../call.js'
 import { idempotencyOf } from '../../../request/request-headers.js'
@@ -31,6 +32,7 @@ import { idempotencyOfUpload, readUpload, type Upload } from './imports-upload.j
 import { plannedSummary, presentFindings } from './imports-view.js'
 
 const ROWS_SHOWN_MAX = 1000
+const EXCLUDED_MAX = 100
 /** Ten years. */
 const SECONDS_MAX = 10 * 366 * 86_400
 
@@ -48,6 +50,12 @@ const runOptions = {
   adopt: flag('Also take over the listed entries that exist and have no source or holder.'),
   force: flag("Go on although the listing lacks many or all of the source's entries."),
   preview: flag('Do not record a run that has no steps.'),
+  exclude: Type.Optional(
+    Type.String({
+      ...singleLineOptions(1, 5000),
+      description: `Up to ${EXCLUDED_MAX} CIDRs, separated by commas. The rows inside them are left out, and the source's entries there stay as they are.`,
+    }),
+  ),
 }
 const RunQuery = Type.Object({ ...ImportQuery.properties, ...runOptions })
 const RunChoices = Type.Object(
@@ -68,11 +76,11 @@ const SourceRun = Type.Object(
     note_parts,
     unread_lines,
     rows: Type.Array(ImportRow, {
-      description: `The first ${ROWS_SHOWN_MAX} rows whose result is not \`same\`.`,
+      description: `Up to ${ROWS_SHOWN_MAX} rows whose result is not \`same\`. If there are more, refusals and removals are preferred.`,
     }),
     import: Type.Object(Import.properties, {
       nullable: true,
-      description: 'The preview to apply; null if the run has no steps.',
+      description: 'The preview to apply; null if the run has no steps or is a check.',
     }),
   },
   { title: 'SourceRun' },
@@ -92,8 +100,9 @@ export const runSource = defineRoute({
   file: true,
   example: 'IP address,Hostname\n10.0.0.60,build-1\n',
   query: RunQuery,
+  takes: ['Prefer'],
   answers: {
-    200: { description: 'The run has no steps.', schema: SourceRun },
+    200: { description: 'The run has no steps, or is a check.', schema: SourceRun },
     201: { description: 'The run has steps, which are stored as a preview.', schema: SourceRun },
     409: { description: 'The source is running, or there is no room.', schema: ErrorBody },
     413: { description: 'The listing is too large.', schema: ErrorBody },
@@ -103,7 +112,7 @@ export const runSource = defineRoute({
   handle: async (call, { query }) => {
     try {
       const run = await withParseSlot(call.app, () => planRun(call, query))
-      return await ('uid' in run ? answerStored(call, run) : answerUnchanged(call, run))
+      return await ('uid' in run ? answerStored(call, run) : answerUnstored(call, run))
     } catch (error) {
       if (error instanceof ListingRefused) throw new ApiError(422, error.reason, error.message)
       throw error
@@ -114,10 +123,10 @@ export const runSource = defineRoute({
 async function planRun(
   call: Call,
   query: Static<typeof RunQuery>,
-): Promise<StoredPlan | UnchangedRun> {
+): Promise<StoredPlan | UnstoredRun> {
   const { access } = call
   const sent = await readUpload(call, query, RunChoices)
-  const request = requestOf(call.param('name'), sent.requested)
+  const request = requestOf(call, sent.requested)
   const upload = { ...sent, choices: { ...sent.choices, source: request.name } }
   const keys = await keysOf(call, upload, request)
   await call.awaitLinearizableRead()
@@ -126,14 +135,24 @@ async function planRun(
   const recorded = keys.record && access.storedOutcome(keys.record)
   if (recorded && !recorded.ok) throw new Refused(recorded.refusal)
   // This spares a caller who may not run the source the wait for a large file.
-  sourceToRun(access, request.name)
-  const file = await parseUpload(call, upload)
+  const source = sourceToRun(access, request)
+  const file = await parseUpload(call, upload).catch((error: unknown) => {
+    throw source === null ? error : withAdviceIfEmpty(error, source.name)
+  })
   const { name, options } = upload
   return planSourceRun(uploaderOf(call), { name, file, options }, request, keys)
 }
 
+/** An empty listing names no account, so nothing tells it from the output of a job with the wrong credentials. */
+function withAdviceIfEmpty(error: unknown, name: string): unknown {
+  if (!(error instanceof FileRefused) || error.reason !== 'file-empty') return error
+  const advice = `An empty listing never changes a source, even with force. If all its entries are gone, delete those that 'ipam source show ${name}' lists, and forget the source.`
+  return new FileRefused(error.reason, `${error.message} ${advice}`)
+}
+
 /** @throws ApiError 400, Refused */
-function requestOf(name: string, options: Static<typeof RunChoices>): RunRequest {
+function requestOf(call: Call, options: Static<typeof RunChoices>): RunRequest {
+  const name = call.param('name')
   const refused = checkSourceName(name)
   if (refused !== null) throw new Refused(refused.refusal)
   const { existing = 'overwrite' } = options
@@ -151,11 +170,28 @@ function requestOf(name: string, options: Static<typeof RunChoices>): RunRequest
     adopt: options.adopt === true,
     force: options.force === true,
     isPreview: options.preview === true,
+    isCheck: commaSeparated(call.header('prefer')?.toLowerCase() ?? '').includes('check'),
+    excluded: parseExcluded(options.exclude ?? ''),
   }
 }
 
+/** @throws ApiError 400 */
+function parseExcluded(list: string): Cidr[] {
+  const texts = commaSeparated(list)
+  if (texts.length > EXCLUDED_MAX)
+    throw invalidValueError('exclude', '…', `it must have at most ${EXCLUDED_MAX} CIDRs`)
+  return texts.map(text => {
+    const cidr = parseCidr(text)
+    if (isFailure(cidr)) throw invalidValueError('exclude', text.slice(0, 100), cidr.reason)
+    return cidr
+  })
+}
+
 async function keysOf(call: Call, upload: Upload, request: RunRequest): Promise<RunKeys> {
-  const preview = await idempotencyOfUpload(call, upload, { run: request })
+  const { isCheck, excluded, ...usual } = request
+  // Without exclusions, a node of the last release must come to the same hash.
+  const run = { ...usual, ...(excluded.length > 0 && { excluded: excluded.map(formatCidr) }) }
+  const preview = isCheck ? null : await idempotencyOfUpload(call, upload, { run })
   if (preview === null) return { preview, record: null }
   const scopeHash = idempotencyOf(call, `${call.access.idempotencyScope}\nrecord`, null)?.scopeHash
   return { preview, record: { ...preview, scopeHash: scopeHash as string } }
@@ -169,8 +205,8 @@ async function answerStored(call: Call, { uid, replayedFrom }: StoredPlan): Prom
   return { status: 201, body: writeRun({ ...run, import: view.present() }), headers }
 }
 
-async function answerUnchanged(call: Call, unchanged: UnchangedRun): Promise<Answer> {
-  const { about, parts, replayedFrom } = unchanged
+async function answerUnstored(call: Call, unstored: UnstoredRun): Promise<Answer> {
+  const { about, parts, replayedFrom } = unstored
   const run = await presentRun(call, about, part => parts.part(part).rows)
   const headers = replayHeaders(replayedFrom)
   return { status: 200, body: writeRun({ ...run, import: null }), headers }
