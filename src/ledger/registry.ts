@@ -7,7 +7,7 @@ import { refuseByToken, rightsOfPrincipal } from './core/access/token-limits.js'
 import type { CommandContext } from './core/command-context.js'
 import type { Command, Request } from './core/commands.js'
 import type { Decision } from './core/decision.js'
-import { warnOfDanglingCnames } from './core/dns/lost-names.js'
+import { warnOfLostTargets } from './core/dns/lost-names.js'
 import type { CommandTable, Feature, KnownCommand } from './core/feature.js'
 import { guardHosts } from './core/hosts/host-guard.js'
 import { runMeasured } from './core/size-limit.js'
@@ -124,8 +124,7 @@ export function runRule(context: CommandContext, { version, command }: Request):
           refused => refused,
         )
   // Nobody reads the warnings of the nodes' own commands, such as an expiry or a DHCP lease.
-  if (context.lostNames !== null && decision.ok && needs !== 'cluster')
-    warnOfDanglingCnames(context)
+  if (context.lostNames !== null && decision.ok && needs !== 'cluster') warnOfLostTargets(context)
   return decision
 }
 

@@ -2,6 +2,7 @@
 import {
   type Allocation,
   type DnsRecord,
+  HOST_NAMING_TYPES,
   NAMESAKES_MAX,
   type NameRows,
   publishedKeyOf,
@@ -43,6 +44,10 @@ export function memoryNameRows(
       records()
         .filter(record => record.type === type && record.data === data)
         .slice(0, limit),
+    recordsNaming: (target, limit) =>
+      records()
+        .filter(record => targetOf(record) === target)
+        .slice(0, limit),
     hasType: type => records().some(record => record.type === type),
     recordPage: (zoneId, { afterId, limit }) =>
       ofZone(zoneId)
@@ -53,6 +58,11 @@ export function memoryNameRows(
       [...new Set(records().map(({ zoneId }) => zoneId))].sort((a, b) => a - b),
     hasCname: name => records().some(record => record.name === name && record.type === 'CNAME'),
   }
+}
+
+function targetOf({ type, data }: DnsRecord): string | undefined {
+  if (!HOST_NAMING_TYPES.includes(type)) return undefined
+  return data.split(' ').at(type === 'SVCB' || type === 'HTTPS' ? 1 : -1)
 }
 
 /** @param rows in id order */

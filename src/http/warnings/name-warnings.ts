@@ -20,6 +20,8 @@ export const nameWarnings: Sentences<NameWarning | UpdateWarning> = {
     `The DNS record ${name} still points to ${ip}, and will reach whoever gets that address next. Delete or replace the record.`,
   'cname-left-behind': ({ name, target }) =>
     `The CNAME record ${name} still points to ${target}, which stops resolving with this change. Delete the record or change its target.`,
+  'target-left-behind': ({ type, name, target }) =>
+    `The ${type} record of ${name} still names ${target}, which stops resolving with this change. Delete the record or change its target.`,
   'name-hidden-by-cname': ({ name, ip }) =>
     `${name} is a CNAME, so DNS does not answer with ${ip}, the host of that name. Rename the host or delete the CNAME.`,
   'name-delegated': ({ name, ip }) =>

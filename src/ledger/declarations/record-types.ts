@@ -22,6 +22,15 @@ const UNLISTED = 1000
 /** Those of command version 11. */
 export const FIRST_RECORD_TYPES: readonly string[] = ['A', 'AAAA', 'CNAME', 'MX', 'SRV', 'TXT']
 
+/**
+ * The types other than CNAME whose data names a host. The name is the second word of an SVCB or HTTPS record, and the
+ * last word of the others. The index `dns_records_by_target` has the same rule, so a change needs a migration.
+ */
+export const HOST_NAMING_TYPES: readonly string[] = [
+  ...['MX', 'SRV', 'NS', 'PTR', 'NAPTR', 'SVCB', 'HTTPS'],
+  ...['KX', 'RT', 'AFSDB', 'MB'],
+]
+
 export function typeOfNumber(number: number): string {
   return NAMES.get(number) ?? `TYPE${number}`
 }

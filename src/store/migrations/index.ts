@@ -23,6 +23,7 @@ import { holderRequests0019, holderRequests0019Reverse } from './0019-holder-req
 import { loginTokens0019, loginTokens0019Reverse } from './0019-login-tokens.js'
 import { nameAuthors0019, nameAuthors0019Reverse } from './0019-name-authors.js'
 import { netboxFields0019, netboxFields0019Reverse } from './0019-netbox-fields.js'
+import { recordTargets0019, recordTargets0019Reverse } from './0019-record-targets.js'
 import { sourceRuns0019, sourceRuns0019Reverse } from './0019-source-runs.js'
 import { tagRenames0019, tagRenames0019Reverse } from './0019-tag-renames.js'
 import type { Reverse } from './reverse.js'
@@ -69,7 +70,7 @@ const steps: readonly string[] = [
   `${troubles0016}${recordData0016}${keys0016}${leases0016}${otherMacs0016}${hostServers0016}`,
   zoneKeys0017,
   `${siteChanges0018}${webhooks0018}${sources0018}`,
-  `${loginTokens0019}${holderRequests0019}${netboxFields0019}${actions0019}${tagRenames0019}${nameAuthors0019}${sourceRuns0019}`,
+  `${loginTokens0019}${holderRequests0019}${netboxFields0019}${actions0019}${tagRenames0019}${nameAuthors0019}${sourceRuns0019}${recordTargets0019}`,
 ]
 
 export const SCHEMA_VERSION = steps.length
@@ -80,6 +81,7 @@ export const SCHEMA_VERSION = steps.length
  */
 const reverses: Readonly<Record<number, readonly Reverse[]>> = {
   19: [
+    recordTargets0019Reverse,
     sourceRuns0019Reverse,
     nameAuthors0019Reverse,
     tagRenames0019Reverse,

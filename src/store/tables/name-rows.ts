@@ -1,4 +1,5 @@
 // Finds live claims and DNS records by the key of their name. In the SQL, status 0 is live.
+
 import {
   type Allocation,
   addressToBytes,
@@ -11,6 +12,7 @@ import {
   recordTypes,
 } from '../../ledger/index.js'
 import { NAME_AUTHOR } from '../migrations/0019-name-authors.js'
+import { NAMES_HOST, RECORD_TARGET } from '../migrations/0019-record-targets.js'
 import type { Database } from '../open.js'
 import { type PreparedSelect, RecordReader } from '../records/record-table.js'
 import { storedTables } from '../records/stored-tables.js'
@@ -27,6 +29,7 @@ export class SqliteNameRows implements NameRows {
   readonly otherClaimsNamed: NameRows['otherClaimsNamed']
   readonly claimsNamedByOthers: NameRows['claimsNamedByOthers']
   readonly recordsTo: NameRows['recordsTo']
+  readonly recordsNaming: NameRows['recordsNaming']
   readonly hasType: NameRows['hasType']
   readonly hasCname: NameRows['hasCname']
   readonly briefsNamed: NameRows['briefsNamed']
@@ -87,6 +90,9 @@ export class SqliteNameRows implements NameRows {
       'INDEXED BY dns_records_by_data WHERE type = ? AND data = ? ORDER BY id LIMIT ?',
     )
     this.recordsTo = (type, data, limit) => withData.all(recordTypes.codeOf(type), data, limit)
+    this.recordsNaming = reader.select<[string, number]>(
+      `INDEXED BY dns_records_by_target WHERE ${NAMES_HOST} AND ${RECORD_TARGET} = ? ORDER BY id LIMIT ?`,
+    ).all
     const ofType = reader.select<[number]>('INDEXED BY dns_records_by_data WHERE type = ? LIMIT 1')
     this.hasType = type => ofType.all(recordTypes.codeOf(type)).length > 0
     // A CNAME is alone under its name.

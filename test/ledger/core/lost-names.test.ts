@@ -1,12 +1,13 @@
-// A command that removes a name from DNS is warned of the CNAME records that point to it.
+// A command that removes a name from DNS is warned of the records that point to it.
 
-import type { Command, Outcome } from '../../../src/ledger/index.js'
+import { type Command, HOST_NAMING_TYPES, type Outcome } from '../../../src/ledger/index.js'
+import { StoreGateway } from '../../support/store-gateway.js'
 import { t } from '../../support/tap.js'
 import { deleteSite, deleteWithContents } from '../deletion-commands.js'
 import { Caller, grant, MIA, worldOfMembers } from '../granted.js'
 import { move, vrf } from '../reshaping.js'
 import { allocate, expire, HOUR_MS, moveHost, network, release, renew, World } from '../world.js'
-import { deleteRecord, editRecord, record, rename, zone } from '../zone-commands.js'
+import { deleteRecord, editRecord, editZone, record, rename, zone } from '../zone-commands.js'
 
 const host = (hostname: string, networkId = 1) => allocate(networkId, { count: 1 }, { hostname })
 const cname = (name: string, target: string) => record(name, 'CNAME', `${target}.corp.example`)
@@ -100,4 +101,51 @@ t.test('a member is told only of records that she may see', async t => {
   const mayView = grant(MIA, 'view', { kind: 'zone', id: 2, cidr: null })
   const world = worldAfter([...rights, alias, mayView], worldOfMembers())
   t.equal(said(new Caller(world, MIA).run(release(1))), 'www.shop.example > erp-1')
+})
+
+const naming: Record<string, string> = {
+  MX: '10 erp-1',
+  SRV: '0 5 5060 erp-1',
+  NS: 'erp-1',
+  PTR: 'erp-1',
+  NAPTR: '10 0 "a" "SIP D2U" "" erp-1',
+  SVCB: '1 erp-1',
+  HTTPS: '1 erp-1 alpn=h2 port=8443',
+  KX: '10 erp-1',
+  RT: '10 erp-1',
+  AFSDB: '1 erp-1',
+  MB: 'erp-1',
+}
+
+function targetsLeft(outcome: Outcome): string[] {
+  const warnings = (outcome.ok && outcome.warnings) || []
+  return warnings
+    .flatMap(one => (one.code === 'target-left-behind' ? one : []))
+    .map(({ type, name, target }) => `${type} ${name} > ${target}`.replaceAll('.corp.example', ''))
+}
+
+t.test('every type that names a host is warned of, in memory and in the store', async t => {
+  t.same(Object.keys(naming), HOST_NAMING_TYPES)
+  const records = Object.entries(naming).map(([type, data]) => record(`r-${type}`, type, data))
+  const commands = [...records, record('other', 'MX', '10 not-erp-1')]
+  const expected = HOST_NAMING_TYPES.map(type => `${type} r-${type.toLowerCase()} > erp-1`)
+  t.same(targetsLeft(worldAfter(commands).run(rename(1, 'erp-2'))), expected)
+  t.same(targetsLeft(worldAfter(commands, new World(true, 20)).run(release(1))), [])
+  const gateway = await StoreGateway.open(':memory:')
+  t.teardown(() => gateway.store.close())
+  for (const command of [...PLAN, ...commands]) gateway.apply(command)
+  t.same(targetsLeft(gateway.apply(release(1))), expected)
+})
+
+t.test('a name server of a zone, and a record that names an alias, are warned of', async t => {
+  const server = editZone('corp.example', { ns: ['erp-1.corp.example'] })
+  const world = worldAfter([server, record('shop', 'MX', '10 erp')])
+  t.same(targetsLeft(world.run(release(1))), ['MX shop > erp', 'NS corp.example > erp-1'])
+})
+
+t.test('a record of another type needs only an address of its target', async t => {
+  const mail = [record('key', 'TXT', 'x'), record('shop', 'MX', '10 key')]
+  t.same(targetsLeft(worldAfter(mail).run(deleteRecord(2))), [])
+  const both = [record('shop', 'MX', '10 erp-1'), host('erp-1', 2)]
+  t.same(targetsLeft(worldAfter(both).run(release(1))), [])
 })

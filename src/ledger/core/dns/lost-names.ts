@@ -1,21 +1,23 @@
-// Warns of CNAME records whose target a command has removed from DNS. Rules only note the names that lose a record. The
-// check runs when the command has finished, because a later step may publish the name again.
+// Warns of records, such as CNAME and MX, whose target a command has removed from DNS. Rules only note the names that
+// lose a record. The check runs when the command has finished, because a later step may publish the name again.
 
-import { CNAME_WARNING_VERSION } from '../../declarations/command-versions.js'
+import { CNAME_WARNING_VERSION, FOLLOW_VERSION } from '../../declarations/command-versions.js'
 import type { DnsRecord, Zone } from '../../features/dns/entities.js'
 import type { CommandContext } from '../command-context.js'
 import { spendReads, trySpendReads } from '../read-budget.js'
-import { isVisible } from '../references/lookup.js'
 import { WARNINGS_MAX } from '../warnings.js'
 import { hostsAt, hostsBelow } from './hosts-at.js'
 import { keyOfName, parentNameOf } from './names.js'
 import { firstRecordsOf } from './overruled-names.js'
-import { NAMESAKES_MAX } from './published.js'
+import { NAMESAKES_MAX, type NameWarning } from './published.js'
 
 type RecordType = DnsRecord['type']
+type TargetWarning = Extract<NameWarning, { readonly target: string }>
 
-/** At most this many CNAME records are read for one target. */
+/** At most this many CNAME records, and as many of other types, are read for one target. */
 const ALIASES_MAX = 1000
+/** Later steps may have closed a chain of CNAME records into a loop. */
+const CHAIN_LINKS_MAX = 8
 
 /** Call it for each record that is no longer served, whether it was entered by hand or published by a host. */
 export function noteLostRecord(
@@ -27,34 +29,88 @@ export function noteLostRecord(
   if (context.lostNames.get(name) !== true) context.lostNames.set(name, leadsToAddress(type))
 }
 
-/** Call it once, after the command has succeeded. */
-export function warnOfDanglingCnames(context: CommandContext): void {
-  const { rows, state, lostNames } = context
-  if (lostNames === null || !state.zones.hasType(rows.names, 'CNAME')) return
-  for (const [name, hadAddress] of lostNames) {
+/** Call it after the command, or one step of an import, has succeeded. */
+export function warnOfLostTargets(context: CommandContext): void {
+  const { lostNames } = context
+  context.lostNames = null
+  for (const [name, hadAddress] of lostNames ?? []) {
     if (context.warnings?.length === WARNINGS_MAX) return
-    const aliases = visibleAliasesOf(context, name)
-    if (aliases === null) return
-    if (aliases.length > 0 && !stillResolves(context, name, hadAddress))
-      warnOfAliases(context, aliases)
+    const warnings = warningsOfTarget(context, name, hadAddress)
+    if (warnings === null) return
+    if (warnings.length > 0 && !stillResolves(context, name, hadAddress))
+      warnAlongChains(context, warnings, hadAddress)
   }
+}
+
+/** Whether the record still has its target, and that still leads nowhere. A later step may have changed either. */
+export function isStillDangling(context: CommandContext, warning: TargetWarning): boolean {
+  const { name, target } = warning
+  const isCname = warning.code === 'cname-left-behind'
+  const isInUse = warningsOfTarget(context, target, !isCname)?.some(
+    one => one.code === warning.code && one.name === name,
+  )
+  return isInUse !== false && !stillResolves(context, endOfChain(context, target), true)
+}
+
+function endOfChain(context: CommandContext, name: string): string {
+  let end = name
+  for (let links = 0; links < CHAIN_LINKS_MAX; links++) {
+    const [first] = context.rows.names.recordsNamed(keyOfName(end))
+    if (first?.type !== 'CNAME') break
+    end = first.data
+  }
+  return end
 }
 
 /** Follows chains of CNAME records. There is no loop, because each chain ends at a name that has no CNAME. */
-function warnOfAliases(context: CommandContext, aliases: readonly DnsRecord[]): void {
-  for (const { name, data } of aliases) {
+function warnAlongChains(
+  context: CommandContext,
+  warnings: readonly TargetWarning[],
+  hadAddress: boolean,
+): void {
+  for (const warning of warnings) {
     if (context.warnings?.length === WARNINGS_MAX) return
-    context.warn({ code: 'cname-left-behind', name, target: data })
-    warnOfAliases(context, visibleAliasesOf(context, name) ?? [])
+    context.warn(warning)
+    if (warning.code === 'cname-left-behind')
+      warnAlongChains(
+        context,
+        warningsOfTarget(context, warning.name, hadAddress) ?? [],
+        hadAddress,
+      )
   }
 }
 
-/** null once the command has used up its budget. */
-function visibleAliasesOf(context: CommandContext, target: string): DnsRecord[] | null {
-  const records = context.rows.names.recordsTo('CNAME', target, ALIASES_MAX)
-  if (records.length === 0) return records
-  if (!trySpendReads(context, 'aliases', records.length)) return null
-  return records.filter(record => isVisible(context, { kind: 'record', record }))
+/**
+ * One warning for each visible record that would be left behind without this target. Only a CNAME needs more of its
+ * target than an address.
+ * @returns null once the command has used up its budget
+ */
+function warningsOfTarget(
+  context: CommandContext,
+  target: string,
+  hadAddress: boolean,
+): TargetWarning[] | null {
+  const { names } = context.rows
+  const { zones } = context.state
+  const warnsOfAllTypes = hadAddress && context.version >= FOLLOW_VERSION
+  const records = [
+    ...(zones.hasType(names, 'CNAME') ? names.recordsTo('CNAME', target, ALIASES_MAX) : []),
+    ...(warnsOfAllTypes ? names.recordsNaming(target, ALIASES_MAX) : []),
+  ]
+  const servedZones = warnsOfAllTypes ? zones.namesServedBy(target) : []
+  const readCount = records.length + servedZones.length
+  if (readCount === 0) return []
+  if (!trySpendReads(context, 'aliases', readCount)) return null
+  const serverRecords = servedZones.map(name => {
+    return { type: 'NS', name, zoneId: (zones.byName(name) as Zone).id }
+  })
+  return [...records, ...serverRecords]
+    .filter(({ zoneId }) => context.rights?.allows('view', { zoneId }) ?? true)
+    .map(({ type, name }) =>
+      type === 'CNAME'
+        ? { code: 'cname-left-behind', name, target }
+        : { code: 'target-left-behind', type, name, target },
+    )
 }
 
 /**

@@ -35,6 +35,13 @@ export type NameWarning =
   | AnswerWarning<'record-points-here'>
   | AnswerWarning<'record-left-behind'>
   | { readonly code: 'cname-left-behind'; readonly name: string; readonly target: string }
+  /** For a record of another type that names a host, such as MX. */
+  | {
+      readonly code: 'target-left-behind'
+      readonly type: string
+      readonly name: string
+      readonly target: string
+    }
   | AnswerWarning<'name-hidden-by-cname'>
   | AnswerWarning<'name-delegated'>
   /** `name` is the target of the record that overrides the host's PTR. */

@@ -119,6 +119,8 @@ export interface NameRows {
   otherClaimsNamed(keys: readonly string[], exceptId: number): Allocation[]
   /** Those of any zone with exactly this data, in id order. */
   recordsTo(type: DnsRecord['type'], data: string, limit: number): DnsRecord[]
+  /** Those of any zone whose data names this host, in id order. They have one of the `HOST_NAMING_TYPES`. */
+  recordsNaming(target: string, limit: number): DnsRecord[]
   /** Whether any zone has a record of the type. */
   hasType(type: string): boolean
   /** In id order. */

@@ -150,6 +150,11 @@ export class ZoneTable {
     return names
   }
 
+  /** The names of the zones that list this name server, in alphabetical order. */
+  namesServedBy(server: string): string[] {
+    return [...(this.#serverIndex().zoneNames.get(server) ?? [])].sort()
+  }
+
   isNameServer(name: string): boolean {
     return this.#serverIndex().zoneNames.has(name)
   }
