@@ -80,7 +80,7 @@ export const allocationRefusals = {
     english: ({ passedOver }) =>
       passedOver === 0
         ? 'No network in which you may allocate matches the request.'
-        : `Only networks that are reserved or deprecated, or that only group subnets or blocks, match the request (${passedOver}); name one of them to use it.`,
+        : `Only networks that are reserved, deprecated or missing from their source, or that only group subnets or blocks, match the request (${passedOver}); name one of them to use it.`,
     chinese: '没有符合条件的可用网段',
     fields: ({ passedOver }) => ({ passed_over: passedOver }),
   },

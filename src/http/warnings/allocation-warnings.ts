@@ -28,6 +28,8 @@ export const allocationWarnings: Sentences<AllocationWarning> = {
     `${cidr} is a container, so this takes space that is meant for its inner networks.`,
   'network-is-deprecated': ({ cidr }) =>
     `${cidr} is deprecated, so it is not meant to get new addresses.`,
+  'network-is-missing': ({ cidr, source }) =>
+    `The source ${source} no longer lists ${cidr}, so that network may not exist any more. The source cannot remove it while this entry is in it.`,
   'network-is-reserved': ({ cidr }) => `${cidr} is reserved, so it is not meant to be used yet.`,
   'referenced-address-chosen': warning =>
     `${warning.ip} may already be in use, because ${referrerText(warning)} refers to it. It was chosen because no unreferenced address is free in this network or range.`,

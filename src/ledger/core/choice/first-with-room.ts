@@ -1,4 +1,5 @@
 // Chooses the network for a command that offers several. Writes nothing.
+
 import { isFailure, statusOf } from '../../../lib/index.js'
 import { UNUSED_CHOICE_VERSION } from '../../declarations/command-versions.js'
 import type { Family } from '../../space/address/family.js'
@@ -8,6 +9,7 @@ import { knownPlaceOf } from '../access/touch.js'
 import type { HolderRow } from '../claims/holder.js'
 import { homesOf } from '../claims/holders.js'
 import { checkMayAllocate } from '../claims/region-checks.js'
+import { sourceMissing } from '../claims/source-marks.js'
 import type { CommandContext } from '../command-context.js'
 import type { Command } from '../commands.js'
 import { type Refused, refuse } from '../decision.js'
@@ -216,6 +218,7 @@ function opennessFor(
     const status = statusOf(node.network.tags)
     if (status === 'reserved' || status === 'deprecated' || checkMayAllocate(node) !== null)
       return false
+    if (sourceMissing(context, node.network) !== null) return false
     if (status === 'container') return wish.kind === 'network'
     return !skipsGroups || !onlyGroupsOthers(node)
   }

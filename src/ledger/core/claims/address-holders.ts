@@ -1,6 +1,7 @@
 // Checks that an address belongs directly to a network, and finds who holds a taken address.
 
 import { assert, becauseIt, type Reason } from '../../../lib/index.js'
+import { FOLLOW_VERSION } from '../../declarations/command-versions.js'
 import { isoTimeOrNull } from '../../declarations/iso-time.js'
 import { type Address, formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
@@ -16,6 +17,7 @@ import type { Allocation, Network } from '../entities.js'
 import type { ClaimHolder } from '../outcomes.js'
 import { reservedOutside } from './outside.js'
 import type { Reservation } from './reservation.js'
+import { isOwnedByRun } from './source-marks.js'
 
 /**
  * Refuses an address that is outside the network, in a child network, or not usable by a host.
@@ -107,8 +109,11 @@ export function checkNoEnclosingReservation(
 }
 
 /** Whether the reservation is the caller's. Signed-in users are compared by id, as names can be reused. */
-export function isHeldByCaller({ origin }: CommandContext, reservation: Reservation): boolean {
+export function isHeldByCaller(context: CommandContext, reservation: Reservation): boolean {
+  const { origin, version } = context
   const { holder, holderId } = reservation
+  // A source acts for the holders of its own reservations, whoever ran it when they were made.
+  if (version >= FOLLOW_VERSION && isOwnedByRun(context, reservation)) return true
   if (holderId !== null) return holderId === origin.userId
   return origin.userId === undefined && holder === origin.actor
 }

@@ -32,7 +32,7 @@ import { warnOfRecordsTo } from '../references/reference-warnings.js'
 import { checkSharing, endHold } from './allocation-changes.js'
 import { newDetails, readFacts, withNaming } from './allocation-details.js'
 import { recordAllocationChange } from './allocation-history.js'
-import { warnOfAllocation } from './allocation-warnings.js'
+import { warnIfMissing, warnOfAllocation } from './allocation-warnings.js'
 import {
   addressNamedBy,
   type ChosenAddresses,
@@ -221,6 +221,7 @@ export function claimPlace(
   // These warnings concern only a network's status tag and required custom fields, so most allocations skip them.
   if (context.space.index.withStatus.has(node) || context.catalogue.customFieldsById.size > 0)
     warnOfAllocation(context, node.network, allocation)
+  warnIfMissing(context, node.network)
   return allocation
 }
 

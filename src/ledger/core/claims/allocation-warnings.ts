@@ -9,12 +9,14 @@ import type { Allocation, Network } from '../entities.js'
 import { oncePerCommand } from '../read-budget.js'
 import type { ReferencedAddressWarning } from '../references/chosen-warning.js'
 import type { ExpiryWarning } from './expiry-warnings.js'
+import { sourceMissing } from './source-marks.js'
 
 export type AllocationWarning =
   | ReferencedAddressWarning
   | ExpiryWarning
   | { readonly code: 'network-is-container'; readonly cidr: string }
   | { readonly code: 'network-is-deprecated'; readonly cidr: string }
+  | { readonly code: 'network-is-missing'; readonly cidr: string; readonly source: string }
   | { readonly code: 'network-is-reserved'; readonly cidr: string }
   | { readonly code: 'network-has-subnets'; readonly cidr: string }
   | { readonly code: 'dual-stack-split'; readonly cidr: string; readonly other: string }
@@ -39,6 +41,16 @@ export function warnOfAllocation(
   )
   if (missing.length > 0)
     warnOnce(context, { code: 'required-fields-missing', names: missing.join(', ') })
+}
+
+/** Call it when something new is put into the network. The source itself knows what its listing lacks. */
+export function warnIfMissing(context: CommandContext, network: Network): void {
+  const source = sourceMissing(context, network)
+  if (source === null || source.id === context.sourceId) return
+  const code = 'network-is-missing'
+  const cidr = formatCidr(network)
+  const isWarned = context.warnings?.some(one => one.code === code && one.cidr === cidr)
+  if (!isWarned) context.warn({ code, cidr, source: source.name })
 }
 
 /** Adds a warning at most once per command, so that repeats from a transaction's steps do not crowd out others. */

@@ -1,5 +1,6 @@
 // The fields by which a network, allocation or reservation belongs to an import source.
 
+import { FOLLOW_VERSION } from '../../declarations/command-versions.js'
 import { count, historyAs, optional, time } from '../../declarations/field.js'
 import { isoTime } from '../../declarations/iso-time.js'
 import type { ValuesOf } from '../../declarations/record.js'
@@ -35,6 +36,12 @@ export function sourceOf(
 /** Whether the entry belongs to the source whose import is running. */
 export function isOwnedByRun(context: CommandContext, { sourceId }: SourceMarks): boolean {
   return sourceId === context.sourceId
+}
+
+/** The source that no longer lists the entry; null unless the entry is missing. */
+export function sourceMissing(context: CommandContext, entry: SourceMarks): Source | null {
+  const isMarked = entry.missingSinceMs !== undefined && context.version >= FOLLOW_VERSION
+  return isMarked ? sourceOf(context, entry) : null
 }
 
 export function marksOf({ sourceId, missingSinceMs }: SourceMarks): SourceMarks {

@@ -8,6 +8,7 @@ import {
   isOpenToCaller,
   reservationAt,
 } from '../../core/claims/address-holders.js'
+import { warnIfMissing } from '../../core/claims/allocation-warnings.js'
 import { endKept, keep } from '../../core/claims/import-reservations.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import { changeReservationDetails, warnIfNotServed } from '../../core/claims/reservation-details.js'
@@ -170,6 +171,7 @@ function reserveAt(
   const facts = { uid, reason, expiresMs, ...changed }
   const reservation = reserve(context, { ...site, node: found.node }, facts)
   warnIfNotServed(context, reservation)
+  if (found.node !== null) warnIfMissing(context, found.node.network)
   return answer({ type: 'reservation', reservation })
 }
 

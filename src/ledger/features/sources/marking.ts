@@ -7,6 +7,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import { type Refused, refuse } from '../../core/decision.js'
 import { isDhcpLease } from '../../core/dhcp/leases.js'
 import { deepEqual } from '../../core/no-change.js'
+import { FOLLOW_VERSION } from '../../declarations/command-versions.js'
 import { checkHolderOrAdmin } from '../reservations/reservations.js'
 import { checkOwned, type Entry, entryMarks, entryText, liveEntry, writeMarks } from './entries.js'
 import { refuseUngrantedEdit } from './grants.js'
@@ -40,7 +41,11 @@ function checkMayMark(
   if (takesEntry && sourceOf(context, entry.row) !== null)
     return refuse({ code: 'source-cannot-take', what, why: 'source' })
   if (hasOtherKeeper(entry)) return refuse({ code: 'source-cannot-take', what, why: 'holder' })
-  return entry.kind === 'reservation' ? checkHolderOrAdmin(context, entry.row) : null
+  if (entry.kind !== 'reservation') return null
+  // The holder of a forgotten source's reservation is only whoever ran that source.
+  const hadSource = takesEntry && entry.row.sourceId !== undefined
+  if (hadSource && context.version >= FOLLOW_VERSION) return null
+  return checkHolderOrAdmin(context, entry.row)
 }
 
 /** Whether a holder, a DHCP client, a scan or another import decides when the entry ends. */
