@@ -23,7 +23,7 @@ export type { KeptAddress } from './plan/addresses/mentions.js'
 export { isDhcpMarker } from './plan/dns/client-names.js'
 export { isCloudReservation } from './plan/networks/cloud-networks.js'
 export { makePlan } from './plan/plan.js'
-export { type Counts, PART_ROWS, PlanParts } from './plan/plan-parts.js'
+export { type Counts, PART_ROWS, PlanParts, partsOfRows } from './plan/plan-parts.js'
 export {
   grantList,
   type PlanNeed,

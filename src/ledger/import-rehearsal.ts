@@ -7,12 +7,14 @@ import { CommandContext, type LedgerState } from './core/command-context.js'
 import type { Allocation, Network, Vrf } from './core/entities.js'
 import type { Refusal } from './core/outcomes.js'
 import type { LedgerImage, LedgerRows } from './core/ports.js'
+import type { Warning } from './core/warnings.js'
 import { partId } from './features/imports/entities.js'
-import type { ImportExceptions, KeptRow } from './features/imports/exceptions.js'
+import type { ImportExceptions, KeptRow, RowWarning } from './features/imports/exceptions.js'
 import { guardedNetworkOf } from './features/imports/give-back.js'
 import { advanceImport, isDoneAlready } from './features/imports/import-advance.js'
 import { runImportStep } from './features/imports/import-steps.js'
 import { parseSteps } from './features/imports/part-text.js'
+import { lastingWarnings, RowWarnings } from './features/imports/row-warnings.js'
 import type { ImportCommand, UndoRecord } from './features/imports/steps.js'
 import { hasReadEnoughContents } from './features/sources/removal.js'
 import { recordRun } from './features/sources/sources.js'
@@ -42,11 +44,13 @@ export type PlannedThings = {
   readonly allocations: readonly Allocation[]
 }
 
-/** A step that would not do what its row says. */
+/** A step that would not do what its row says, or would do more. */
 export type Surprise = { readonly row: number } & (
   | { readonly result: 'same' }
   /** It does what its row says, and these grants end or shrink with its network. */
   | { readonly result: 'cuts-grants'; readonly grantIds: readonly number[] }
+  /** It does what its row says, and the ledger gives this warning. */
+  | { readonly result: 'warns'; readonly warning: Warning }
   | {
       readonly result: 'refused'
       readonly refusal: Refusal
@@ -62,6 +66,8 @@ export class ImportRehearsal {
   /** The last revision of the real state. */
   readonly #lastRevision: number
   readonly #grants: readonly Grant[]
+  /** null until the first step. */
+  #warnings: RowWarnings | null = null
 
   private constructor(
     private readonly rows: LedgerRows,
@@ -93,15 +99,23 @@ export class ImportRehearsal {
     }
   }
 
-  /** @param steps one part's, as they are stored @throws whatever a bug or the disk causes */
-  run(steps: string): Surprise[] {
+  /**
+   * @param steps one part's, as they are stored. null after the last part asks for the warnings of all parts, which are
+   * not known earlier because a later step can remove the cause of one.
+   * @throws whatever a bug or the disk causes
+   */
+  run(steps: string | null): Surprise[] {
     let context = this.#nextContext()
+    if (steps === null)
+      return warningSurprises(lastingWarnings(context, this.#warnings?.rows ?? []))
     const sourceId = this.#sourceId(context)
+    this.#warnings ??= new RowWarnings(sourceId)
     const surprises: Surprise[] = []
     for (const { row, command } of parseSteps(steps, context.version)) {
       if (hasReadEnoughContents(context)) context = this.#nextContext()
       const step = this.#withOwnRevision(command)
       const { decision, undoRecord } = runImportStep(context, step, 'rehearsal', sourceId)
+      this.#warnings.collect(context, row, undoRecord !== null)
       // A part that an earlier step left of a grant has no id yet in the real state.
       const grantIds = undoRecord?.took?.flatMap(one =>
         one.kind === 'grant' && one.grant.revision <= this.#lastRevision ? one.grant.id : [],
@@ -136,6 +150,15 @@ export class ImportRehearsal {
       const part = parts.byKey(partId(uid, index))
       return part === null ? [] : (JSON.parse(part.news) as ImportExceptions).kept
     })
+  }
+
+  /** Call it after `undo`. */
+  warningsOfUndo(uid: string): Warning[] {
+    const news = this.rows.imports.parts.byKey(partId(uid, 0))?.news ?? '{}'
+    const { warnings } = JSON.parse(news) as Partial<ImportExceptions>
+    const userId = this.#nextContext().rights?.userId ?? null
+    const isForCaller = warnings?.isUndo === true && (userId === null || userId === warnings.userId)
+    return isForCaller ? warnings.rows.map(([, warning]) => warning) : []
   }
 
   /** The grants of the real state that are gone by now, unless a wider one has taken their place. */
@@ -214,6 +237,10 @@ export class ImportRehearsal {
     ids.push(...[...networks, ...allocations].map(({ vrfId }) => vrfId))
     return { networks, allocations, vrfs: find(vrf, id => this.state.vrfs.get(id)) }
   }
+}
+
+function warningSurprises(rows: readonly RowWarning[]): Surprise[] {
+  return rows.map(([row, warning]) => ({ row, result: 'warns', warning }))
 }
 
 function idsIn(value: object): number[] {

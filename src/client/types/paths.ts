@@ -1739,6 +1739,7 @@ export type Paths = {
           | undefined
         readonly stayed?: boolean | undefined
         readonly would_stay?: boolean | undefined
+        readonly warned?: boolean | undefined
         readonly limit?: number | undefined
         readonly cursor?: string | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined

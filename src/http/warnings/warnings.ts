@@ -56,7 +56,13 @@ export const warningsSchema = Type.Array(
   },
 )
 
-export function shownWarning(warning: Warning): object {
+type ShownWarning = {
+  readonly code: string
+  readonly message: string
+  readonly details: { readonly [name: string]: unknown }
+}
+
+export function shownWarning(warning: Warning): ShownWarning {
   const { code, ...values } = warning
   // The cast is safe because `Sentences` pairs each code with its function.
   const sentence = sentences[code] as (warning: Warning) => string

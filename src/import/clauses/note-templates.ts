@@ -3,6 +3,7 @@
 export const noteTemplates = {
   'row-read-as-vrf': "'{text}' is read as the VRF {name}.",
   'row-mentioned': 'Addresses that stay free, as the file only mentions them: {addresses}.',
+  'row-warned': 'Rows with warnings: {n}.',
   'row-cannot-keep': 'Some addresses cannot be kept from automatic choice:',
   'row-too-many-mentions':
     'The file mentions more than {max} addresses that it does not allocate. The rest stay free.',

@@ -12,7 +12,7 @@ import {
   parseSteps,
   stepText,
 } from '../../ledger/index.js'
-import type { Clause } from '../clauses/clause.js'
+import type { Clause, Sentence } from '../clauses/clause.js'
 import { ROWS_CHARACTERS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
 import { Repeats } from './repeats.js'
@@ -46,6 +46,9 @@ export class PlanParts {
   version = 1
   /** How many parts, from the first on, it takes to make, change and delete all networks. Set by `fill`. */
   partsWithNetworks = 0
+  /** The number of rows with warnings, and the parts that have them. Set by `addWarnings`. */
+  warnedCount = 0
+  readonly warnedParts: number[] = []
   readonly #rows: string[] = []
   #pendingRows: ShownRow[] = []
   #rowCount = 0
@@ -150,16 +153,38 @@ export class PlanParts {
     yield* this.#correctRows(corrections)
   }
 
-  *#correctRows(corrections: ReadonlyMap<number, Correction>): Generator<void> {
-    for (const at of new Set([...corrections.keys()].map(row => Math.floor(row / PART_ROWS)))) {
+  #correctRows(corrections: ReadonlyMap<number, Correction>): Generator<void> {
+    return this.#changeRows(corrections, (row, { result, reason }) => ({
+      ...row,
+      result,
+      ...reasonOf(reason),
+      changes: [],
+    }))
+  }
+
+  /** @param changes by the index of the row */
+  *#changeRows<Change>(
+    changes: ReadonlyMap<number, Change>,
+    changed: (row: ShownRow, change: Change) => ShownRow,
+  ): Generator<void> {
+    for (const at of partsOfRows(changes.keys())) {
       const rows = unpackRows(this.#rows[at] as string).map((row, index) => {
-        const correction = corrections.get(at * PART_ROWS + index)
-        if (correction === undefined) return row
-        return { ...row, result: correction.result, ...reasonOf(correction.reason), changes: [] }
+        const change = changes.get(at * PART_ROWS + index)
+        return change === undefined ? row : changed(row, change)
       })
       this.#packRows(at, rows)
       yield
     }
+  }
+
+  /** Adds clauses to the reasons of rows, which keep their steps. @param warnings by the index of the row @throws FileRefused */
+  *addWarnings(warnings: ReadonlyMap<number, Sentence>): Generator<void> {
+    this.warnedCount = warnings.size
+    this.warnedParts.push(...partsOfRows(warnings.keys()))
+    yield* this.#changeRows(warnings, (row, added) => ({
+      ...row,
+      ...reasonOf([...row.clauses, ...added]),
+    }))
   }
 
   /** Gives the repeats of each refused row its refusal. */
@@ -262,6 +287,11 @@ export class PlanParts {
     if (packed.length > PART_CHARACTERS_MAX) throw tooLarge('has too much text')
     this.#rows[at] = packed
   }
+}
+
+/** The parts that have the rows with these indexes. */
+export function partsOfRows(indexes: Iterable<number>): Set<number> {
+  return new Set(Array.from(indexes, index => Math.floor(index / PART_ROWS)))
 }
 
 /** The steps of one phase. */

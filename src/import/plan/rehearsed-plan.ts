@@ -1,5 +1,5 @@
 // Makes a plan whose verdicts are those of the ledger: it plans, has the steps rehearsed, and corrects the rows.
-import type { ImportCommand, Refusal, Surprise } from '../../ledger/index.js'
+import type { ImportCommand, Refusal, Surprise, Warning } from '../../ledger/index.js'
 import { type Clause, clause, type Sentence } from '../clauses/clause.js'
 import type { Mentioned } from '../completeness/mentioned.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
@@ -22,6 +22,7 @@ export type PlanRequest = {
   /** A fresh view for each try. */
   readonly state: () => PlanningState
   readonly word: (surprise: Extract<Surprise, { result: 'refused' }>) => Clause
+  readonly wordWarning: (warning: Warning) => Clause
   /** A check that needs no rehearsal. A row that fails it is refused, and loses its step. */
   readonly checkStep?: (step: ImportCommand) => Refusal | null
   /** Changes the planned rows or adds some, before they are rehearsed. */
@@ -33,8 +34,8 @@ export type PlanNeed =
   | null
   /** Starts over, on a new copy of the state. */
   | { readonly type: 'begin'; readonly parts: PlanParts }
-  /** The driver answers with the surprises of these steps. */
-  | { readonly type: 'run'; readonly steps: string }
+  /** The driver answers with the surprises of these steps. After the last part, null asks for all warnings. */
+  | { readonly type: 'run'; readonly steps: string | null }
 
 export type RehearsedPlan = {
   readonly parts: PlanParts
@@ -81,6 +82,7 @@ export function* rehearsedPlan(request: PlanRequest): Rehearsing<RehearsedPlan> 
     )
     if (isStale) continue
     if (cutIds.length > 0) notes.push([clause('row-grants-end', { grants: grantList(cutIds) })])
+    if (parts.warnedCount > 0) notes.push([clause('row-warned', { n: parts.warnedCount })])
     // Import reservations would accumulate over the runs of a source.
     const last = yield* planKept(request, parts, options.source ? [] : toKeep)
     for (const _ of parts.seal()) yield null
@@ -120,7 +122,7 @@ export function grantList(ids: readonly number[]): string {
  * @returns whether it has added to `refused`, and left the rest undone
  */
 function* rehearse(
-  { word }: PlanRequest,
+  { word, wordWarning }: PlanRequest,
   parts: PlanParts,
   refused: RefusedNetworks | null,
   toKeep: KeptAddress[],
@@ -145,7 +147,7 @@ function* rehearse(
       const { row, result } = surprise
       if (result === 'cuts-grants') cutIds.push(...surprise.grantIds)
       else if (result === 'same') corrections.set(row, { result, reason: [] })
-      else {
+      else if (result === 'refused') {
         const reason = word(surprise)
         corrections.set(row, parts.correctionOfRefused(row, reason))
         const command = commands.get(row) as ImportCommand
@@ -156,5 +158,14 @@ function* rehearse(
     }
     if (!isStale) for (const _ of parts.correct(part, corrections)) yield null
   }
-  return isStale
+  if (isStale) return true
+  const warnings = new Map<number, Clause[]>()
+  for (const surprise of (yield { type: 'run', steps: null }) ?? [])
+    if (surprise.result === 'warns')
+      warnings.set(surprise.row, [
+        ...(warnings.get(surprise.row) ?? []),
+        wordWarning(surprise.warning),
+      ])
+  for (const _ of parts.addWarnings(warnings)) yield null
+  return false
 }

@@ -4,6 +4,7 @@
 import type { MoveWarning } from '../features/allocations/moving.js'
 import type { DeletionWarning } from '../features/deletion/commands.js'
 import type { UpdateWarning } from '../features/dns/updates/entities.js'
+import type { ImportWarning } from '../features/imports/row-warnings.js'
 import type { ReshapeWarning } from '../features/networks/outcomes.js'
 import type { VrfUseWarning } from '../features/numbers/vrf-uses.js'
 import type { RestoreWarning } from '../features/restoring/bring-back.js'
@@ -43,6 +44,7 @@ export type Warning =
   | PlanWarning
   | GrantWarning
   | HostWarning
+  | ImportWarning
   | KeptWarning
   | PromiseWarning
   | DeletionWarning

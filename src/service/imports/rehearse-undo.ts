@@ -9,6 +9,9 @@ import { roomToRehearse } from './disk-space.js'
 import { movedCloudReservations } from './moved-reservations.js'
 import { rehearsalTermsOf } from './rehearse.js'
 
+/** They may be sent in a header, whose size proxies limit. */
+const WARNINGS_SHOWN_MAX = 8
+
 /** @throws Refused as the undo would be, ServiceRefused no-room-for-import, or the signal's reason */
 export async function rehearseUndo(
   access: Access,
@@ -28,6 +31,11 @@ export async function rehearseUndo(
     const ids = rehearsal.endedGrantIds
     if (ids.length > 0)
       access.warn([{ code: 'grants-end', count: ids.length, names: grantList(ids) }])
+    const others = rehearsal.warnings.filter(
+      ({ code }) => code !== 'grants-end' && code !== 'grants-shrink',
+    )
+    access.warn(others.slice(0, WARNINGS_SHOWN_MAX))
+    if (others.length > WARNINGS_SHOWN_MAX) access.warn([{ code: 'too-many-warnings' }])
     const moved = await movedCloudReservations(access, stored)
     return rehearsal.kept.filter(
       ([row, why]) => why.code !== 'revision-mismatch' || !moved.has(row),

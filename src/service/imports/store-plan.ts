@@ -65,6 +65,8 @@ export type ImportMetadata = {
   readonly counts: Counts
   /** Absent in an import of an earlier release, which rehearsed none. */
   readonly isRehearsed?: boolean
+  /** The parts in which a planned row has a warning. Absent if there are none. */
+  readonly warnedParts?: readonly number[]
   /** Only for the configuration of a DHCP server, and not in an import of an earlier release. */
   readonly dhcp?: StoredDhcp
   /** Of `KeptAddress`. Absent if it keeps none. */
@@ -90,6 +92,7 @@ export type Uploader = {
   readonly isClosing: () => boolean
   /** Words a refusal for the uploader, without what she may not see. */
   readonly word: (refused: Extract<Surprise, { result: 'refused' }>) => Clause
+  readonly wordWarning: PlanRequest['wordWarning']
 }
 export type Upload = {
   /** The file name. */
@@ -120,7 +123,8 @@ export async function makeImportPlan(
   uploader: Uploader,
   { name, file: { rows, mentioned, dhcp: read, ...fileInfo }, options, amend }: Upload,
 ): Promise<Plan> {
-  const request = { rows, mentioned, fileName: name, options, word: uploader.word, amend }
+  const { word, wordWarning } = uploader
+  const request = { rows, mentioned, fileName: name, options, word, wordWarning, amend }
   const planned = await planAndRehearse(uploader.access, request)
   const { parts, whyNotRehearsed } = planned
   const warning = whyNotRehearsed === null ? [] : [[notRehearsedNotes[whyNotRehearsed]]]
@@ -140,6 +144,7 @@ export async function makeImportPlan(
     noteSpans: notes.map(spansOf),
     counts: parts.counts,
     isRehearsed: whyNotRehearsed === null,
+    ...(parts.warnedCount > 0 && { warnedParts: parts.warnedParts }),
     ...(dhcp && { dhcp }),
     ...(kept && { kept }),
     ...(keptGroups && { keptGroups }),

@@ -29,14 +29,15 @@ report(() => {
     try {
       const undone = new ScratchState(db, terms, original)
       const kept = undone.undo(terms.undoOf)
-      return { surprises: [], kept, endedGrantIds: undone.endedGrantIds() }
+      const warnings = undone.warningsOfUndo(terms.undoOf)
+      return { surprises: [], kept, warnings, endedGrantIds: undone.endedGrantIds() }
     } finally {
       original.close()
     }
   }
   // Loaded after the report, which lets the state's write-ahead log be reset again.
   let scratch: ScratchState | null = null
-  port.on('message', (steps: string) =>
+  port.on('message', (steps: string | null) =>
     report(() => {
       scratch ??= new ScratchState(db, terms)
       return { surprises: scratch.run(steps) }

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { statSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
 import type { Worker } from 'node:worker_threads'
-import type { KeptRow, RehearsalTerms, Surprise } from '../../ledger/index.js'
+import type { KeptRow, RehearsalTerms, Surprise, Warning } from '../../ledger/index.js'
 import { startWorker } from '../../lib/index.js'
 import { openSerializedDatabase } from '../open.js'
 import { asNoRoomError, NoRoomError } from '../snapshot/no-room-error.js'
@@ -15,8 +15,10 @@ export type Rehearsal = {
   readonly kept: readonly KeptRow[]
   /** The grants that ended or shrank in that undo. */
   readonly endedGrantIds: readonly number[]
-  /** One part after another. @throws NoRoomError, the signal's reason, or what a bug in a rule causes */
-  run(steps: string): Promise<readonly Surprise[]>
+  /** The warnings of that undo. */
+  readonly warnings: readonly Warning[]
+  /** One part after another, and then null. @throws NoRoomError, the signal's reason, or what a bug in a rule causes */
+  run(steps: string | null): Promise<readonly Surprise[]>
   /** The copy is gone once this has settled. */
   close(): Promise<void>
 }
@@ -36,6 +38,7 @@ export type RehearsalJob = {
 type Findings = {
   readonly surprises: readonly Surprise[]
   readonly kept?: readonly KeptRow[]
+  readonly warnings?: readonly Warning[]
   readonly endedGrantIds?: readonly number[]
 }
 export type RehearsalReport =
@@ -71,11 +74,15 @@ export class FileRehearsals {
       const worker = startWorker(new URL('./rehearsal-worker.js', import.meta.url), job)
       this.#workers.set(worker, expectedBytes)
       const rehearsal = this.#rehearsalIn(worker, signal)
-      const { kept = [], endedGrantIds = [] } = await rehearsal.copied.catch(async error => {
+      const {
+        kept = [],
+        endedGrantIds = [],
+        warnings = [],
+      } = await rehearsal.copied.catch(async error => {
         await rehearsal.close()
         throw error
       })
-      return { ...rehearsal, kept, endedGrantIds }
+      return { ...rehearsal, kept, endedGrantIds, warnings }
     }, signal)
   }
 
@@ -86,7 +93,9 @@ export class FileRehearsals {
   #rehearsalIn(
     worker: Worker,
     signal: AbortSignal,
-  ): Omit<Rehearsal, 'kept' | 'endedGrantIds'> & { readonly copied: Promise<Findings> } {
+  ): Omit<Rehearsal, 'kept' | 'endedGrantIds' | 'warnings'> & {
+    readonly copied: Promise<Findings>
+  } {
     const ended = new AbortController()
     const end = (reason: unknown) => ended.abort(reason)
     const onAbort = () => end(signal.reason)
@@ -124,6 +133,7 @@ export function rehearseInMemory(image: Uint8Array, terms: RehearsalTerms): Rehe
   return {
     kept: undoOf === undefined ? [] : scratch.undo(undoOf),
     endedGrantIds: scratch.endedGrantIds(),
+    warnings: undoOf === undefined ? [] : scratch.warningsOfUndo(undoOf),
     run: async steps => {
       await setImmediate()
       return scratch.run(steps)

@@ -5,6 +5,7 @@ import {
   type KeptRow,
   type RehearsalTerms,
   type Surprise,
+  type Warning,
 } from '../../ledger/index.js'
 import { valueAt } from '../../lib/index.js'
 import { readLedgerImage } from '../ledger-image.js'
@@ -143,12 +144,16 @@ export class ScratchState {
   }
 
   /** After a throw, it can only be closed. */
-  run(steps: string): Surprise[] {
+  run(steps: string | null): Surprise[] {
     return this.#rehearsal.run(steps)
   }
 
   undo(uid: string): KeptRow[] {
     return this.#rehearsal.undo(uid)
+  }
+
+  warningsOfUndo(uid: string): Warning[] {
+    return this.#rehearsal.warningsOfUndo(uid)
   }
 
   endedGrantIds(): number[] {

@@ -8,6 +8,8 @@ export interface ImportReads {
   part(uid: string, part: number): ImportPart | null
   /** Each part's stored `ImportExceptions` JSON (the rows that did not go as planned), in part order. */
   partExceptions(uid: string): readonly string[]
+  /** That of the first part alone, which has the warnings of the whole import. */
+  firstExceptions(uid: string): string | null
   /** Up to `limit` imports that the leader is applying or undoing. */
   running(limit: number): readonly Import[]
   /** All, newest first. */
@@ -31,6 +33,10 @@ export class SqliteImportReads implements ImportReads {
 
   partExceptions(uid: string): readonly string[] {
     return this.#rows.parts.news(uid)
+  }
+
+  firstExceptions(uid: string): string | null {
+    return this.#rows.parts.firstNews(uid)
   }
 
   running(limit: number): readonly Import[] {

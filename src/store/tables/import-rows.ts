@@ -4,6 +4,7 @@ import {
   type ImportPart,
   type ImportRows,
   importStates,
+  partId,
   type Source,
   type SourceRows,
 } from '../../ledger/index.js'
@@ -91,6 +92,11 @@ class PartTable extends RecordTable<ImportPart, string> {
   /** For each part, JSON that lists the rows that did not go as planned. */
   news(uid: string): string[] {
     return this.#news.all(...partIdRange(uid))
+  }
+
+  firstNews(uid: string): string | null {
+    const id = partId(uid, 0)
+    return this.#news.get(id, id) ?? null
   }
 
   /** Deletes all parts of the import. */

@@ -22,7 +22,7 @@ import {
 import { makeStore } from './store'
 import { currentSubmission, keepingSubmission } from './submission'
 import type { Answer, Api } from './types'
-import { collectWarnings, warningsOf } from './warnings'
+import { collectWarnings, type Warning, warningsOf } from './warnings'
 
 export { Refusal } from './refusal'
 
@@ -112,6 +112,16 @@ export async function callDryRun<
   const { query, ...rest } = request as Checked
   const response = await fetchWithRetry({ ...rest, query: { ...query, dry_run: true } }, options)
   return withWarningsOf(response, await readBody<Api.DryRun>(response))
+}
+
+/** GETs an answer that previews a change, with the warnings that the change would give. */
+export async function callWithWarnings<P extends Path<'GET'>>(
+  request: Read<P>,
+  options: Options = {},
+): Promise<{ readonly answer: Answer<'GET', P>; readonly warnings: readonly Warning[] }> {
+  const response = await fetchWithRetry({ method: 'GET', ...request } as Checked, options)
+  const answer = await readBody<Answer<'GET', P>>(response)
+  return { answer, warnings: warningsOf(response, undefined) }
 }
 
 export type PageOf<P extends Path<'GET'>> = Total & {

@@ -2,13 +2,17 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { loadWording } from '../api/refusal'
+import { useSentences } from '../errors/useSentences'
 import { useLanguage } from '../ui/i18n'
 import type { Row } from './imports'
 
 export function Reason({ parts }: { readonly parts: Row['reason_parts'] }): ReactNode {
   const { data: word } = useQuery({ queryKey: ['wording', useLanguage()], queryFn: loadWording })
-  const clauses = parts.map(
-    ({ code, fields, text }) => word?.({ code: code ?? '', fields, english: text }) ?? text,
+  const wordWarning = useSentences()
+  const clauses = parts.map(({ code, fields, text }) =>
+    code?.startsWith('warning.')
+      ? wordWarning(code, fields, text).replace(/[.。]$/, '')
+      : (word?.({ code: code ?? '', fields, english: text }) ?? text),
   )
   return clauses
     .reduce((whole, clause) => `${whole}${/^$|[:：]$/.test(whole) ? ' ' : '; '}${clause}`, '')

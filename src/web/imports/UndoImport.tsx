@@ -2,11 +2,12 @@
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useRef, useState } from 'react'
-import { call } from '../api/call'
+import { callWithWarnings } from '../api/call'
 import { Form } from '../parts/Form'
 import { useData } from '../parts/useData'
 import { FormPopover } from '../ui/FormPopover'
 import { t } from '../ui/i18n'
+import { PreviewWarnings } from '../ui/Warnings'
 import { type Import, type Row, runImportAction } from './imports'
 import { Reason } from './Reason'
 
@@ -43,13 +44,9 @@ function Question({ importJob, question, onClose }: QuestionProps): ReactNode {
     params: { id },
     query: { would_stay: true },
   } as const
-  const {
-    data: staying,
-    error,
-    isPending,
-  } = useQuery({
+  const { data, error, isPending } = useQuery({
     queryKey: ['import-would-stay', id],
-    queryFn: ({ signal }) => call({ method: 'GET', ...request }, { signal }),
+    queryFn: ({ signal }) => callWithWarnings(request, { signal }),
     gcTime: 0,
   })
   if (isPending)
@@ -58,6 +55,7 @@ function Question({ importJob, question, onClose }: QuestionProps): ReactNode {
         {t('undoChecking')}
       </p>
     )
+  const staying = data?.answer
   return (
     <Form
       className="edit undo-import"
@@ -80,6 +78,7 @@ function Question({ importJob, question, onClose }: QuestionProps): ReactNode {
       ) : (
         <p className="quiet">{t('undoImportKeeps')}</p>
       )}
+      <PreviewWarnings warnings={data?.warnings} />
     </Form>
   )
 }

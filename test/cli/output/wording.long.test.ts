@@ -69,7 +69,7 @@ t.test('imports and copies are reworded only in tables', async t => {
   await run(copy, '2 host addresses or gateway names are not copied.')
   await run(`${copy} --json`, 'Hosts and names of gateways, which are not copied: 2.')
   const id = /--free (\w+)/.exec(imported)?.[1]
-  await run(`import --undo ${id}`, /not reverted: .*1 imported object could not be reverted/s, 1)
+  await run(`import --undo ${id}`, /it stays: .*1 imported object could not be reverted/s, 1)
 })
 
 t.test('a mentioned range is one line, except in JSON', async t => {

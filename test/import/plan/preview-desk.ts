@@ -1,6 +1,8 @@
 // Uploads and applies imports on a node as somebody, and reads them through the API. A process to read each file and a
 // thread to rehearse it would take most of the time, so both happen here.
+
 import { makeApiToken, systemRandom } from '../../../src/auth/index.js'
+import { wordWarning } from '../../../src/http/surfaces/main/imports/import-warnings.js'
 import { wordRefusal } from '../../../src/http/surfaces/main/imports/imports-view.js'
 import { noChoices } from '../../../src/import/choices.js'
 import type { PlannedRow, PlanOptions } from '../../../src/import/index.js'
@@ -83,6 +85,7 @@ export class Desk {
       {
         access,
         isClosing: () => false,
+        wordWarning,
         word: ({ refusal, planned }) => {
           ledgerCodes.push(refusal.code)
           return wordRefusal(access, refusal, planned)
@@ -147,6 +150,7 @@ function rehearseInThisThread({ gateway, directory }: TestNode): void {
     return {
       kept: [],
       endedGrantIds: [],
+      warnings: [],
       run: async steps => scratch.run(steps),
       close: async () => scratch.close(),
     }

@@ -1,4 +1,5 @@
 // Plans and rehearses an import as a node does, but at once and in this thread.
+import { wordWarning } from '../../../src/http/surfaces/main/imports/import-warnings.js'
 import { wordRefusal } from '../../../src/http/surfaces/main/imports/imports-view.js'
 import {
   english,
@@ -42,6 +43,7 @@ export function previewOn(
     options: { vrf: 'default', existing: 'fill', ...options },
     version: store.reads.cluster()?.commandVersion ?? 1,
     state: () => new ImportState(store),
+    wordWarning,
     word: ({ refusal, planned }) =>
       wordRefusal({ view: store, refusalAsSeen: seen => seen }, refusal, planned),
   })

@@ -73,7 +73,7 @@ export async function showRows(
   const { id, kind, summary, notes, unread_lines, source } = shown
   const isHuman = isHumanReadable(output)
   const rows = isHuman
-    ? await previewRows(client, id, summary)
+    ? await previewRows(client, shown)
     : await client.call({
         method: 'GET',
         path: ROWS_PATH,
@@ -126,9 +126,15 @@ export async function showRunWithoutImport(io: ProcessIo, output: Output, run: R
 }
 
 function mostNotable(rows: readonly Row[]): readonly Row[] {
-  if (rows.length <= SHOWN_ROWS_MAX) return rows
+  return rows.length <= SHOWN_ROWS_MAX ? rows : byPriority(rows)
+}
+
+/** The rows that a long table shows. */
+function byPriority(rows: readonly Row[]): Row[] {
   const sorted = RESULTS_BY_PRIORITY.flatMap(result => rows.filter(row => row.result === result))
-  return sorted.slice(0, SHOWN_ROWS_MAX)
+  const isUrgent = (row: Row): boolean => row.result === 'refused' || hasWarning(row)
+  const others = sorted.filter(row => !isUrgent(row))
+  return [...sorted.filter(isUrgent), ...others].slice(0, SHOWN_ROWS_MAX)
 }
 
 /** The number of rows whose result is not `same`. */
@@ -183,8 +189,9 @@ const RESULTS_BY_PRIORITY: readonly Row['result'][] = [
   'left-out',
 ]
 
-/** Keeps file order for a short file. For a long one, refused rows come first. */
-async function previewRows(client: Client, id: string, summary: Import['summary']): Promise<Row[]> {
+/** Keeps file order for a short file. For a long one, refused rows come first, and then those with warnings. */
+async function previewRows(client: Client, shown: Import): Promise<Row[]> {
+  const { id, summary } = shown
   const request = { method: 'GET', path: ROWS_PATH, params: { id } } as const
   if (notableCount(summary) + summary.same <= SHOWN_ROWS_MAX) {
     const all = await client.call(request)
@@ -195,5 +202,28 @@ async function previewRows(client: Client, id: string, summary: Import['summary'
     const limit = Math.min(summary[result] ?? 0, SHOWN_ROWS_MAX - rows.length)
     if (limit > 0) rows.push(...(await client.call({ ...request, query: { result, limit } })))
   }
-  return rows
+  const warned = await readWarnedRows(client, shown)
+  return byPriority([...rows.filter(row => !hasWarning(row)), ...warned])
+}
+
+function hasWarning({ reason_parts: parts }: Row): boolean {
+  return parts.some(isWarning)
+}
+
+function isWarning({ code }: Row['reason_parts'][number]): boolean {
+  return code?.startsWith('warning.') ?? false
+}
+
+async function readWarnedRows(client: Client, { id, note_parts: notes }: Import): Promise<Row[]> {
+  const hasAny = notes.flat().some(({ code }) => code === 'row-warned')
+  return hasAny ? [...(await client.fetchAllPages(ROWS_PATH, { warned: true }, { id }))] : []
+}
+
+/** One line for each warning of the import in its current state, for when its rows are not printed. */
+export async function readWarningLines(client: Client, stored: Import): Promise<string[]> {
+  return (await readWarnedRows(client, stored)).flatMap(({ type, value, reason_parts: parts }) =>
+    parts
+      .filter(isWarning)
+      .map(({ text }) => `${escapeControls(`warning: ${type} ${value}: ${text}.`)}\n`),
+  )
 }

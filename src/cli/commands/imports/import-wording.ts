@@ -8,7 +8,6 @@ const wordings = new Map<string | null, Wording>([
   ['row-subnet', ({ cidr }) => `new subnet of ${cidr}`],
   ['row-outside', () => 'it is imported without a network'],
   ['row-held', () => 'it is under an address hold after its release'],
-  ['row-stays', () => 'not reverted:'],
   ['row-cannot-keep', () => 'Some import reservations cannot be created:'],
   ['row-copy-hosts', notCopied('host address or gateway name', 'host addresses or gateway names')],
   ['row-copy-leases', notCopied('lease')],

@@ -16,6 +16,7 @@ import {
   columns,
   ROWS_PATH,
   readLeftBehind,
+  readWarningLines,
   SHOWN_ROWS_MAX,
   showRows,
   showRunWithoutImport,
@@ -197,12 +198,17 @@ async function showAndApply(
     await runToCompletion(client, io, planned.id, 'apply')
   const hasWork = !isPreview && planned.steps > 0
   if (!hasWork || !(yes || (await confirm(io, planned)))) return throwIfIncomplete(planned)
+  const shownWarnings = showsPlan ? await readWarningLines(client, planned) : []
   const applied = await runToCompletion(client, io, planned.id, 'apply')
   const hasNewRefusals = applied.summary.refused > planned.summary.refused
   if (!showsPlan || (hasNewRefusals && isHumanReadable(output)))
     await showRows(client, io, output, applied, run)
-  else if (applied.left_behind > planned.left_behind)
-    io.stderr(leftBehindText((await readLeftBehind(client, applied)).slice(planned.left_behind)))
+  else {
+    const warnings = await readWarningLines(client, applied)
+    io.stderr(warnings.filter(line => !shownWarnings.includes(line)).join(''))
+    if (applied.left_behind > planned.left_behind)
+      io.stderr(leftBehindText((await readLeftBehind(client, applied)).slice(planned.left_behind)))
+  }
   if (isHumanReadable(output)) output.write(`Imported; to undo: ipam import --undo ${applied.id}\n`)
   throwIfIncomplete(applied)
 }
@@ -216,6 +222,7 @@ async function applyImport(
   const applied = await runToCompletion(client, io, id, 'apply')
   if (!isHumanReadable(output) || applied.summary.refused > 0 || isPartlyRead(applied))
     await showRows(client, io, output, applied)
+  else io.stderr((await readWarningLines(client, applied)).join(''))
   if (isHumanReadable(output) && applied.state === 'applied')
     output.write(`Imported; to undo: ipam import --undo ${id}\n`)
   throwIfIncomplete(applied)
@@ -232,6 +239,7 @@ async function undoImport(
   if (!isHumanReadable(output)) await showRows(client, io, output, undone)
   else if (kept === 0) output.write('The import was undone.\n')
   else output.write(`${await stayingText(client, id)}The rest was undone.\n`)
+  if (isHumanReadable(output)) io.stderr((await readWarningLines(client, undone)).join(''))
   if (kept > 0)
     throw new CommandError(
       `${kept} imported ${kept === 1 ? 'object' : 'objects'} could not be reverted`,

@@ -79,7 +79,7 @@ export const ImportPart = record({
   steps: text,
   /** The undo records in execution order, as `parseUndoRecords` reads them. */
   done: text,
-  /** The rows that did not go as planned: `ImportExceptions` as JSON. */
+  /** The rows that did not go as planned, and the warnings: `ImportExceptions` as JSON. */
   news: text,
 })
 export type ImportPart = RecordOf<typeof ImportPart>

@@ -1,6 +1,7 @@
 // Applies or undoes the next batch of an import's steps, as proposed by the leader.
 // An import is stored in parts. A part's `done` holds its undo records. Its `news` lists the rows that did not go as
 // planned: those that were `refused`, that already existed (`same`), or that an undo could not revert (`kept`).
+// The first part's `news` also has the warnings of all steps.
 
 import { lossOf } from '../../core/access/lost-access.js'
 import type { Rights } from '../../core/access/rights.js'
@@ -12,6 +13,7 @@ import { readsSpent } from '../../core/read-budget.js'
 import { isBatchFull } from '../../core/size-limit.js'
 import {
   BATCH_READS_VERSION,
+  FOLLOW_VERSION,
   PROMISE_VERSION,
   UNDO_DEPENDENTS_VERSION,
   WISH_VERSION,
@@ -26,6 +28,7 @@ import { actionOfImport } from './import-action.js'
 import { runImportStep } from './import-steps.js'
 import { undoImportStep } from './import-undo.js'
 import { parseSteps, parseUndoRecords, undoRecordsText } from './part-text.js'
+import { RowWarnings, storeWarnings } from './row-warnings.js'
 import type { ImportStep, RowUndoRecord, UndoRecord } from './steps.js'
 import {
   Deferrals,
@@ -88,17 +91,19 @@ export function advanceImport(
   // During an undo, `part` is the number of parts left.
   const partIndex = current.state === 'applying' ? current.part : current.part - 1
   const part = parts.byKey(partId(uid, partIndex))
+  const warnings = new RowWarnings(current.source?.id ?? null)
   const after =
     part === null
       ? { ...current, part: current.part + (current.state === 'applying' ? 1 : -1), step: 0 }
       : current.state === 'applying'
-        ? apply(context, current, part)
-        : undo(context, current, part)
+        ? apply(context, current, part, warnings)
+        : undo(context, current, part, warnings)
+  const isFinished = current.state === 'applying' ? after.part >= after.partCount : after.part <= 0
+  storeWarnings(context, current, warnings.rows, isFinished)
   if (after.state === 'stopped') {
     imports.save({ ...after, revision: context.revision })
     return answer({ type: 'slice', rows: 1, more: false })
   }
-  const isFinished = after.state === 'applying' ? after.part >= after.partCount : after.part <= 0
   const ended = { endedMs: context.timeMs, revision: context.revision }
   const state = after.state === 'applying' ? 'applied' : 'undone'
   imports.save(isFinished ? { ...after, state, ...ended } : after)
@@ -134,7 +139,12 @@ function hasRoom(context: CommandContext): boolean {
   return context.version < BATCH_READS_VERSION || readsSpent(context, 'names') < BATCH_READS
 }
 
-function apply(context: CommandContext, current: Import, part: ImportPart): Import {
+function apply(
+  context: CommandContext,
+  current: Import,
+  part: ImportPart,
+  warnings: RowWarnings,
+): Import {
   const steps = parseSteps(part.steps, context.version)
   const undoRecords = parseUndoRecords(part.done)
   const exceptions = JSON.parse(part.news) as ImportExceptions
@@ -147,6 +157,7 @@ function apply(context: CommandContext, current: Import, part: ImportPart): Impo
   for (; next < last && hasRoom(context); next++) {
     const { row, command } = steps[next] as ImportStep
     const { decision, undoRecord } = runImportStep(context, command, current.uid, sourceId)
+    warnings.collect(context, row, undoRecord !== null)
     if ('isCopyTarget' in command && undoRecord === null && !decision.ok) {
       stopped = [row, decision.refusal]
       break
@@ -175,7 +186,12 @@ function apply(context: CommandContext, current: Import, part: ImportPart): Impo
   }
 }
 
-function undo(context: CommandContext, current: Import, part: ImportPart): Import {
+function undo(
+  context: CommandContext,
+  current: Import,
+  part: ImportPart,
+  warnings: RowWarnings,
+): Import {
   const undoRecords = parseUndoRecords(part.done)
   const exceptions = JSON.parse(part.news) as ImportExceptions
   const kept = [...exceptions.kept]
@@ -203,7 +219,8 @@ function undo(context: CommandContext, current: Import, part: ImportPart): Impor
       undoRecords.push(own, ...dependents)
       continue
     }
-    const why = whyStays ?? undoUnlessChanged(context, own, current.uid)
+    const why = whyStays ?? undoAsSource(context, own, current)
+    warnings.collect(context, own.row, why === null)
     if (why !== null) {
       const keepsReservations =
         dependents.some(standsForReservations) || deferrals.keepReservationsBeside(own)
@@ -228,6 +245,19 @@ function undo(context: CommandContext, current: Import, part: ImportPart): Impor
     made,
     kept: current.kept + kept.length - exceptions.kept.length,
   }
+}
+
+/** The undo of a source's edit needs the source's right to its own reservation, as the edit did. */
+function undoAsSource(
+  context: CommandContext,
+  record: RowUndoRecord,
+  { uid, source }: Import,
+): Refusal | null {
+  const editsReservation = 'back' in record && record.back.type === 'reservation.update'
+  if (editsReservation && context.version >= FOLLOW_VERSION) context.sourceId = source?.id ?? null
+  const refusal = undoUnlessChanged(context, record, uid)
+  context.sourceId = null
+  return refusal
 }
 
 /** A change that was itself undone leaves a newer revision behind, but is no reason to keep the entity. */

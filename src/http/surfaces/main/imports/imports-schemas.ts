@@ -141,7 +141,8 @@ export const reasonParts = Type.Array(
   Type.Object({
     code: Type.String({
       nullable: true,
-      description: "An error's code, or `row-…`; null for a rare clause.",
+      description:
+        "An error's code, `row-…`, or `warning.` and a warning's code; null for a rare clause.",
     }),
     fields: Type.Record(Type.String(), Type.Unknown()),
     text: Type.String(),

@@ -3,6 +3,7 @@
 import {
   type Clause,
   clause,
+  english,
   importResults,
   type KeptGroup,
   PART_ROWS,
@@ -35,6 +36,7 @@ import {
 import { timestamp } from '../../../answer/timestamps.js'
 import { describeRefusal } from '../../../refusals/describe-refusal.js'
 import { formatId } from '../../../request/ids.js'
+import { ImportWarnings, isWarning } from './import-warnings.js'
 
 export type NumberedRow = {
   readonly id: number
@@ -53,6 +55,7 @@ export class ImportView {
   readonly about: ImportMetadata
   readonly #reads: Reads
   readonly #losses: StoredLosses | undefined
+  readonly #warnings: ImportWarnings
   /** By row index; only rows that did not go as planned. */
   readonly #outcomes = new Map<number, RowOutcome>()
 
@@ -66,6 +69,7 @@ export class ImportView {
     this.#reads = reads
     this.about = JSON.parse(stored.about) as ImportMetadata
     this.#losses = this.about.dhcp && new StoredLosses(access.view, stored, this.about.dhcp)
+    this.#warnings = new ImportWarnings(access, stored, this.about)
     // Loading outcomes reads every part, so skip it while the import is running or if all went as planned.
     const isUnderWay = stored.state === 'applying' || stored.state === 'undoing'
     // `taken` counts the steps run, `made` those that changed something, and `kept` those that an undo skipped.
@@ -82,10 +86,9 @@ export class ImportView {
   present() {
     const { uid: id, name, state, stepCount, taken, made, kept, actor } = this.stored
     const { kind, encoding, columns } = this.about
-    const { notes, note_parts, summary, unread_lines } = presentFindings(
-      this.about,
-      this.#summary(),
-    )
+    const findings = presentFindings(this.about, this.#summary())
+    const { summary, unread_lines } = findings
+    const noteParts = this.#warnings.notesOf(findings.note_parts)
     const { createdMs, endedMs, source } = this.stored
     return {
       id,
@@ -93,8 +96,8 @@ export class ImportView {
       ...(source && { source: source.name }),
       kind,
       encoding,
-      notes,
-      note_parts,
+      notes: noteParts.map(english),
+      note_parts: noteParts.map(note => [...note]),
       columns: [...columns],
       state,
       summary,
@@ -136,10 +139,24 @@ export class ImportView {
       if (this.#outcomes.get(numbered.id - 1)?.planned === null) yield numbered
   }
 
-  /** Yields rows in file order. @param result only rows with this result; null for all */
-  *rows(afterId: number, result: RowResult | null): Generator<NumberedRow> {
+  *warnedRows(afterId: number, result: RowResult | null): Generator<NumberedRow> {
+    for (const numbered of this.rows(afterId, result, this.#warnings.parts))
+      if (numbered.row.reason_parts.some(isWarning)) yield numbered
+  }
+
+  /**
+   * Yields rows in file order.
+   * @param result only rows with this result; null for all
+   * @param parts only the rows of these parts
+   */
+  *rows(
+    afterId: number,
+    result: RowResult | null,
+    parts?: ReadonlySet<number>,
+  ): Generator<NumberedRow> {
     const { counts } = this.about
     for (let part = Math.floor(afterId / PART_ROWS); part < counts.length; part++) {
+      if (parts?.has(part) === false) continue
       if (result !== null && !this.#partMayHave(part, result)) continue
       const storedPart = this.#reads.imports.part(this.stored.uid, part)
       // The part has not been written yet, or the import has been deleted.
@@ -149,7 +166,7 @@ export class ImportView {
         const outcome = this.#outcomes.get(id - 1)
         const actual = outcome?.result ?? planned.result
         if (id <= afterId || (result !== null && actual !== result)) continue
-        const { reason, clauses } = outcome?.why ?? planned
+        const { reason, clauses } = this.#warnings.reasonOf(id - 1, outcome?.why ?? planned)
         yield { id, row: { ...planned, result: actual, reason, reason_parts: clauses } }
       }
     }

@@ -28,10 +28,11 @@ import { PAGE_LIMIT_MAX } from '../../../options.js'
 import { type Answer, defineRoute, type Route } from '../../../route.js'
 import { LeftBehind, writeLoss } from '../dhcp/left-behind.js'
 import { ErrorBody } from '../schemas.js'
+import { wordWarning } from './import-warnings.js'
 import { parseUpload, withParseSlot } from './imports-parse.js'
 import { FreedAddresses, Import, ImportQuery, ImportRow, KeptAddress } from './imports-schemas.js'
 import { idempotencyOfUpload, readUpload } from './imports-upload.js'
-import { ImportView, wordRefusal } from './imports-view.js'
+import { ImportView, type NumberedRow, wordRefusal } from './imports-view.js'
 
 const tag = 'Imports'
 const SLICE_ROWS = 500
@@ -117,6 +118,7 @@ const listImportRows = defineRoute({
         description: 'Only the rows that an undo would leave now, with the reasons.',
       }),
     ),
+    warned: Type.Optional(Type.Boolean({ description: 'Only the rows that have a warning.' })),
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Rows in the order of the file.', schema: listOf(ImportRow) } },
@@ -124,7 +126,10 @@ const listImportRows = defineRoute({
     const view = query.would_stay ? await asIfUndone(call) : findImport(call)
     const onlyStaying = query.stayed || query.would_stay
     const result = (query.result as RowResult | undefined) ?? null
-    const rowsAfter = (id: number) => (onlyStaying ? view.stayingRows(id) : view.rows(id, result))
+    const rowsAfter = (id: number): Iterable<NumberedRow> => {
+      if (onlyStaying) return view.stayingRows(id)
+      return query.warned ? view.warnedRows(id, result) : view.rows(id, result)
+    }
     return answerList(call, query, {
       page: ({ afterId, limit }) => takeFirst(rowsAfter(afterId), limit),
       idOf: ({ id }) => id,
@@ -287,6 +292,7 @@ export function uploaderOf({ access, app }: Call): Uploader {
     access,
     isClosing: () => app.draining,
     word: ({ refusal, planned }) => wordRefusal(access, refusal, planned),
+    wordWarning,
   }
 }
 
