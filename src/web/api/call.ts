@@ -117,7 +117,7 @@ export async function callDryRun<
 /** GETs an answer that previews a change, with the warnings that the change would give. */
 export async function callWithWarnings<P extends Path<'GET'>>(
   request: Read<P>,
-  options: Options = {},
+  options: CallOptions = {},
 ): Promise<{ readonly answer: Answer<'GET', P>; readonly warnings: readonly Warning[] }> {
   const response = await fetchWithRetry({ method: 'GET', ...request } as Checked, options)
   const answer = await readBody<Answer<'GET', P>>(response)
