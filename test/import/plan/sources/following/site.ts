@@ -112,6 +112,8 @@ export class Site {
         force: true,
         expectedIntervalMs: undefined,
         isPreview: false,
+        isCheck: false,
+        excluded: [],
       },
       { preview: null, record: null },
     )
