@@ -16,6 +16,8 @@ type Vpcs = { readonly areSeveral: boolean; readonly defaults: ReadonlySet<strin
 const SUBNETS = 'Subnets'
 const VPCS = 'Vpcs'
 const CIDRS = 'IpamResourceCidrs'
+/** Matches the CIDR that all default VPCs have, and its subnets. */
+const DEFAULT_SPACE = /^172\.31\.\d+\.\d+\/(?:1[6-9]|[23]\d)$/
 const READ_KEYS =
   /^(?:CidrBlock|(?:Ipv6)?CidrBlockAssociationSet|Tags|SubnetId|VpcId|AvailabilityZone|Resource(?:Cidr|Tags|Name|Id|Region|Type))$/
 
@@ -55,35 +57,29 @@ function readOutput(output: unknown, vpcs: Vpcs, rows: RowEmitter): void {
   for (const [at, resource] of resourcesIn(output).entries()) {
     rows.listing.addAccount(stringIn(resource.OwnerId ?? resource.ResourceOwnerId))
     const isDefault = isMarkedDefault(resource) || vpcs.defaults.has(vpcOf(resource) ?? '')
-    // All default VPCs have the same CIDR, and a source puts all networks into one VRF.
-    if (isDefault && rows.choices.source !== null) leaveOutDefault(resource, at + 1, rows)
-    else readSubnet(resource, at + 1, vpcs.areSeveral, rows)
+    const cidrs = cidrsOf(resource)
+    // All default VPCs have the same first CIDR, and a source puts all networks into one VRF.
+    const isShared = (cidr: string): boolean =>
+      isDefault && rows.choices.source !== null && DEFAULT_SPACE.test(cidr)
+    const own = cidrs.filter(cidr => !isShared(cidr))
+    const row = at + 1
+    if (cidrs.length === 0) rows.refuse(row, 'network', '', uncoded('it has no CIDR'))
+    for (const cidr of cidrs.filter(isShared))
+      rows.leaveOut(row, 'network', excerptOf(cidr), clause('row-default-vpc'))
+    if (own.length > 0) readSubnet(resource, own, row, vpcs.areSeveral, rows)
+    // Former CIDRs and addresses in tags are no networks of the listing, so they must not count as unread.
+    if (rows.choices.source !== null) rows.irrelevant(JSON.stringify(resource))
   }
-}
-
-function leaveOutDefault(resource: Resource, row: number, rows: RowEmitter): void {
-  for (const cidr of cidrsOf(resource))
-    rows.leaveOut(row, 'network', excerptOf(cidr), clause('row-default-vpc'))
-  ignoreAddressesIn(resource, rows)
-}
-
-/** Former CIDRs and addresses in tags are no networks of the listing, so they must not count as unread. */
-function ignoreAddressesIn(resource: Resource, rows: RowEmitter): void {
-  rows.irrelevant(JSON.stringify(resource))
 }
 
 /** Reads a subnet, VPC or IPAM resource. VPCs may overlap, so each gets its own VRF if there are several. */
 function readSubnet(
   subnet: Resource,
+  cidrs: readonly string[],
   row: number,
   hasSeveralVpcs: boolean,
   rows: RowEmitter,
 ): void {
-  const cidrs = cidrsOf(subnet)
-  if (cidrs.length === 0) {
-    rows.refuse(row, 'network', '', uncoded('it has no CIDR'))
-    return
-  }
   for (const key of otherKeys(subnet, READ_KEYS)) rows.unreadKeys.add(key)
   const awsTags = objectsIn(subnet.Tags ?? subnet.ResourceTags)
   const name = awsTags.find(({ Key }) => Key === 'Name')?.Value ?? subnet.ResourceName ?? null
@@ -106,7 +102,6 @@ function readSubnet(
     },
   }
   for (const cidr of cidrs) addNetwork(row, cidr, fields, rows)
-  if (hasSource) ignoreAddressesIn(subnet, rows)
   if (kind !== 'subnet') return
   for (const cidr of cidrs)
     reserveForCloud(row, cidr, { vrf: fields.vrf, description: 'Reserved by AWS' }, rows)

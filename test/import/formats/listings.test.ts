@@ -77,6 +77,17 @@ t.test("a source's cloud networks go into the target VRF, without default VPCs",
     'left-out 172.31.96.0/24: default VPC',
     'left-out 172.31.0.0/20: default VPC',
   ])
+  const further = ['172.31.0.0/16', '172.20.0.0/16'].map(CidrBlock => ({ CidrBlock }))
+  const extended = {
+    Vpcs: [{ VpcId: 'vpc-d', IsDefault: true, CidrBlockAssociationSet: further }],
+    Subnets: [usual, { ...custom, CidrBlock: '172.20.0.0/24' }],
+  }
+  t.match(summarizeRows(JSON.stringify(extended), withSource), [
+    'left-out 172.31.0.0/16: default VPC',
+    /^network 172.20.0.0\/16/,
+    'left-out 172.31.0.0/20: default VPC',
+    /^network 172.20.0.0\/24/,
+  ])
   const azure = readOne(JSON.stringify([{ ...vnet, subnets: [azureSubnet] }]))
   t.same(azure.listing.accounts, ['ab-12'])
   t.equal(new Set(networksIn(azure).map(({ cloud }) => cloud?.vpc)).size, 1)
