@@ -22,7 +22,7 @@ const messages = {
   'host-settings': (names: string) =>
     `of its own settings and further MACs, this format cannot hold: ${names}`,
   rules: (names: string) =>
-    `its DHCP rules are left out, so their ranges are open to everybody, their settings are not sent and nobody is denied: ${names}`,
+    `this format cannot hold all of these DHCP rules, so clients may get other settings, or be served or refused against the rules: ${names}`,
   'shared-wire': (places: string) => `the file does not say that it shares its wire with ${places}`,
 }
 

@@ -256,7 +256,10 @@ t.test("NetBox's files have the VLANs that prefixes name, and no formula", async
 
 t.test('the files of DHCP servers warn once of the rules and the wire of a scope', async t => {
   const { harness, text } = await serverWith(t, [network, host(10, 'a'), host(11, 'b')])
-  const rules = [{ name: 'phones "1"' }, { name: 'strangers', match: { known: false }, deny: true }]
+  const rules = [
+    { name: 'phones "1"', settings: { lease_time: 600 } },
+    { name: 'strangers', match: { known: false }, deny: true },
+  ]
   const [{ id }] = (await harness.call('GET', '/api/v1/networks')).json
   const body = { rules, shares_wire_with: ['10.0.1.0/24', '10.0.2.1'] }
   t.equal((await harness.call('PUT', `/api/v1/networks/${id}/dhcp`, body)).status, 200)
@@ -266,13 +269,13 @@ t.test('the files of DHCP servers warn once of the rules and the wire of a scope
     t.same(
       warnings.map(({ code, subject, value }: Warning) => [code, subject, value]),
       [
-        ['rules', lan.network, 'phones "1", strangers'],
+        ['rules', lan.network, format === 'kea' ? 'phones "1"' : 'phones "1", strangers'],
         ['shared-wire', lan.network, '10.0.1.0/24, 10.0.2.1/32'],
       ],
       format,
     )
     const file = await text(`format=${format}`)
-    t.match(file, /ranges are open to everybody.* nobody is denied: phones/)
+    t.match(file, /cannot hold all of these DHCP rules.*: phones/)
     await testLoads(t, format, [file])
   }
 })

@@ -71,15 +71,21 @@ export function warnOfLeftOut(
   return names === '' ? undefined : warnings.add('host-settings', ip, names)
 }
 
-/** No format of another server has a scope's rules or its shared wire. @returns the warnings about the entry's network */
+/**
+ * No format of another server has a scope's shared wire, or all of its rules.
+ * @param lostRules the names of the rules that the format cannot hold; by default, all
+ * @returns the warnings about the entry's network
+ */
 export function warnOfScope(
   warnings: Warnings,
   { network, dhcp_settings: settings }: Entry,
+  lostRules?: readonly string[],
 ): string[] {
   if (settings === undefined) return []
   const read = rulesOfFields(settings as CustomFields)
+  const allRules = isFailure(read) ? ['dhcp_rules'] : read.rules.map(({ name }) => name)
   const leftOut = [
-    ['rules', isFailure(read) ? ['dhcp_rules'] : read.rules.map(({ name }) => name)],
+    ['rules', lostRules ?? allRules],
     ['shared-wire', scopeOfFields(settings as CustomFields).sharesWireWith ?? []],
   ] as const
   return leftOut

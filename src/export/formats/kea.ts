@@ -14,6 +14,7 @@ import {
   warnOfScope,
 } from './dhcp.js'
 import { keaMembers, ownSettingsOf, withholdsName } from './host-settings.js'
+import { Admission, KeaClasses } from './kea-classes.js'
 import { keaBoot, keaOptions, keaTimers } from './kea-settings.js'
 
 const SUBNET_ID_MAX = 2 ** 32 - 2
@@ -27,11 +28,18 @@ export const kea: Format = {
   open: ({ warnings }) => new KeaWriter(warnings),
 }
 
-type Subnet = { readonly cidr: string; readonly pools: string[]; hasReservations: boolean }
+type Subnet = {
+  readonly cidr: string
+  readonly admission: Admission
+  /** Each is a JSON object. */
+  readonly pools: string[]
+  hasReservations: boolean
+}
 
 class KeaWriter implements Writer {
   readonly head = '{"Dhcp4": {"subnet4": [\n'
   readonly #check: ReturnType<typeof leaseChecker>
+  readonly #classes = new KeaClasses()
   readonly #ids = new Set<number>()
   /** The subnet being written. Its pools follow its reservations, as runs come between those. */
   #subnet: Subnet | null = null
@@ -48,7 +56,7 @@ class KeaWriter implements Writer {
   }
 
   get end(): string {
-    return `${this.#closeSubnet('\n')}]${keaTrailer(this.warnings, this.#repeatsAddress)}`
+    return `${this.#closeSubnet('\n')}]${this.#classes.text}${keaTrailer(this.warnings, this.#repeatsAddress)}`
   }
 
   #textOf(entry: Entry): string {
@@ -67,11 +75,20 @@ class KeaWriter implements Writer {
     if (!isPool && !isNetwork && lease === undefined) return ''
     const opening = this.#subnet?.cidr === entry.network ? '' : this.#openSubnet(entry)
     const subnet = this.#subnet as Subnet
-    if (isPool) subnet.pools.push(...poolsOf(entry))
+    if (isPool) this.#addPools(subnet, entry)
     if (lease === undefined) return opening
     const separator = subnet.hasReservations ? ',' : ''
     subnet.hasReservations = true
     return `${opening}${separator}${this.#reservationsOf(entry, lease)}`
+  }
+
+  /** A pool is left out if Kea could not tell the clients that may use it from the others. */
+  #addPools({ admission, pools }: Subnet, entry: Entry): void {
+    const test = admission.ofPool(BigInt(numberOf(entry.address)))
+    if (test === false) return
+    const name = this.#classes.nameOf(test)
+    const guard = name === undefined ? '' : `, "client-class": "${name}"`
+    for (const pool of poolsOf(entry)) pools.push(`{"pool": "${pool}"${guard}}`)
   }
 
   /** One for each MAC. */
@@ -93,7 +110,8 @@ class KeaWriter implements Writer {
   #openSubnet(entry: Entry): string {
     const closing = this.#closeSubnet(',\n')
     const cidr = String(entry.network)
-    this.#subnet = { cidr, pools: [], hasReservations: false }
+    const admission = new Admission((entry.dhcp_settings ?? {}) as CustomFields)
+    this.#subnet = { cidr, admission, pools: [], hasReservations: false }
     const [address, length] = cidr.split('/')
     const [first, size] = [numberOf(address), 2 ** (32 - Number(length))]
     if (first < this.#outermost.end) this.warnings.add('nested', cidr, this.#outermost.cidr)
@@ -101,8 +119,9 @@ class KeaWriter implements Writer {
     // Kea ties leases to subnet ids, so an id must not depend on which other subnets are exported. It is the CIDR's
     // middle address as a number. Only a /32 can have the same one as another CIDR.
     const id = unusedSubnetId(this.#ids, first + Math.floor(size / 2))
-    warnOfScope(this.warnings, entry)
-    const members = Object.entries(settingsOf(entry, this.warnings))
+    warnOfScope(this.warnings, entry, admission.incomplete)
+    const guard = { 'client-class': this.#classes.nameOf(admission.ofSubnet) }
+    const members = Object.entries({ ...guard, ...settingsOf(entry, this.warnings) })
       .filter(([, value]) => value !== undefined)
       .map(([name, value]) => `"${name}": ${JSON.stringify(value)}, `)
     return `${closing}  {"id": ${id}, "subnet": "${cidr}", ${members.join('')}"reservations": [`
@@ -110,7 +129,7 @@ class KeaWriter implements Writer {
 
   #closeSubnet(separator: string): string {
     if (this.#subnet === null) return ''
-    const pools = this.#subnet.pools.map(pool => `\n    {"pool": "${pool}"}`)
+    const pools = this.#subnet.pools.map(pool => `\n    ${pool}`)
     return `\n  ]${pools.length === 0 ? '' : `, "pools": [${pools}\n  ]`}}${separator}`
   }
 }
