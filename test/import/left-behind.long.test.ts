@@ -126,6 +126,15 @@ t.test('a terminal asks while there is no router, and a plain request is warned'
   t.notMatch(await listed('net-1'), /no router/)
 })
 
+t.test('a script needs --yes to lose a restriction', async t => {
+  const { run, load, json } = await open(t)
+  await load(subnet('10.0.1').replace('}', 'if option host-name ~= "^a.c" { deny booting; } }'))
+  for (const what of ['--all', 'net-1'])
+    t.match(await run(`dhcp set ${what} --take-over`), { code: 2, out: /^Restr/, err: /add --yes/ })
+  t.same(await json('dhcp list'), [])
+  t.match(await run('dhcp set --all --take-over --yes'), { code: 0, out: /Took over 1/ })
+})
+
 t.test('a site is taken over past a refused network, and again for later leases', async t => {
   const { run, load, json, harness } = await open(t)
   const bare = (net: string) => `subnet ${net}.0 netmask 255.255.255.0 { }\n`

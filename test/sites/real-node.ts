@@ -29,7 +29,7 @@ export async function moveToNode(
         if (error.code !== ROWS_REFUSED) throw error
         refusals[`the import of ${file.path}`] = `exit code ${error.code}`
       })
-    await ipam('dhcp', 'set', '--all', '--take-over', '--no-ping-check')
+    await ipam('dhcp', 'set', '--all', '--take-over', '--yes', '--no-ping-check')
 
     const wire = await Wire.open(lab.router, address)
     opened = wire

@@ -62,7 +62,7 @@ export class NewServer implements Line {
   }
 
   async takeOver(): Promise<void> {
-    await this.#ipam('dhcp', 'set', '--all', '--take-over', '--no-ping-check')
+    await this.#ipam('dhcp', 'set', '--all', '--take-over', '--yes', '--no-ping-check')
   }
 
   async addRelays(visitors: readonly Visitor[]): Promise<void> {

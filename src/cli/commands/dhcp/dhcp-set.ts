@@ -47,7 +47,7 @@ export function setCommand(io: ProcessIo): Command {
   withSettings(command)
     .option(
       '-y, --yes',
-      'do not prompt about leases left outside the ranges, lost restrictions or missing routers',
+      'do not prompt about leases left outside the ranges, lost restrictions or missing routers; a script needs it to accept lost restrictions',
     )
     .option(
       '--dry-run',
@@ -161,6 +161,11 @@ function listAndAsk(
   const write = isHumanReadable(output) && !isAsked ? output.write : io.stderr
   const shared_wires = wiresOf(takeOver, options)
   write(leftBehindText(left_behind) + takenWiresText(shared_wires))
+  const isUnconfirmed = !canAsk(io) && !options.yes && !options.dryRun
+  if (isUnconfirmed && left_behind.some(({ kind }) => kind === 'restriction'))
+    throw new UsageError(
+      'the cutover would serve clients that the old server kept out or apart, so nothing was changed; review the restrictions listed above, and add --yes to go on without them',
+    )
   const previewWithLosses = async (): Promise<Preview> => {
     const shown = await preview()
     const answer =
