@@ -21,8 +21,8 @@ export type Choices = {
   readonly columns: { readonly [header: string]: ColumnUse }
   readonly cells: readonly CellCorrection[]
   readonly dayOrder: DayOrder | null
-  /** Import active DHCP leases as allocations with the same expiry. */
-  readonly leases: boolean
+  /** Import active DHCP leases as allocations with the same expiry. If it is null, `RowEmitter` decides. */
+  readonly leases: boolean | null
   /** Create the zone of a zone file, and import its records. */
   readonly zones: boolean
   /** The names of the zones that exist. These get the records of their file without being asked for. */
@@ -48,7 +48,7 @@ export const noChoices: Choices = {
   columns: {},
   cells: [],
   dayOrder: null,
-  leases: false,
+  leases: null,
   zones: false,
   zonesHere: [],
   origin: null,

@@ -9,8 +9,11 @@ export const CELLS_MAX = 10_000_000
 export const ROWS_MAX = 1_100_000
 /** Limit for networks, ranges and numbers. Unlike single addresses, they are kept uncompressed in memory. */
 export const OTHER_ROWS_MAX = 100_000
-/** Of a longer range that a file only mentions, only the ends are kept. That refuses nothing. */
+/** A longer range that a file only mentions gets a named range instead of import reservations. */
 export const MENTIONED_RANGE_MAX = 1024
+/** So does a range beyond these totals, which leave room for the reservations of single addresses. */
+export const MENTIONED_IN_NETWORK_MAX = 2048
+export const MENTIONED_IN_FILE_MAX = 50_000
 /** Reservations for the free parts of one cloud network, and for a whole listing. Exceeding them refuses nothing. */
 export const CLOUD_PARTS_MAX = 256
 export const CLOUD_RESERVATIONS_MAX = 10_000
@@ -25,7 +28,7 @@ export const NAMES_MAX = 100_000
 export const DHCP_SETTINGS_MAX = 20_000_000
 /** Of turning its conditions into rules, a few seconds. Further ones are listed as lost. */
 export const DHCP_RULE_STEPS_MAX = 5_000_000
-/** What all `$GENERATE` statements of a zone file stand for. */
+/** What all `$GENERATE` statements of a zone file, or all ranges of an Ansible inventory, stand for. */
 export const GENERATED_RECORDS_MAX = 100_000
 export const GENERATED_CHARACTERS_MAX = 32 * 1024 * 1024
 /** For the process that parses a file. */

@@ -35,6 +35,7 @@ import type { WantedNames } from './wanted-names.js'
 
 const XML = /^\s*(?:<\?xml|<[\w:-]+(?: [^<>]*)?>\s*<\w)/
 const MARKDOWN_RULE = /--:? ?\|/
+const LEASE_KINDS = /-leases$/
 /** What these list beside their rows is a former lease, or has not answered. */
 const KINDS_WITHOUT_MENTIONS = /-leases$|^nmap/
 /** These are recognized by their structure, even if they have no entries. */
@@ -185,7 +186,7 @@ function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter
   const leftOut = columns.leftOut()
   if (leftOut.length > 0 && rows.count > 0)
     notes.push([clause('row-columns-left-out', { names: leftOut.join(', ') })])
-  const hasNoLeases = kind.endsWith('-leases') && rows.count + accounts.unread.count === 0
+  const hasNoLeases = LEASE_KINDS.test(kind) && rows.count + accounts.unread.count === 0
   if (hasNoLeases && rows.choices.source === null) notes.push([clause('row-no-leases')])
   else requireRows(kind, rows)
   for (const list of [
@@ -247,6 +248,7 @@ function readText(text: string, rows: RowEmitter, cloudFormat?: TextFormat): str
     const pagingKey = format === ownJson ? null : pagingKeyOf(text)
     rows.listing.isPaginated = pagingKey !== null
     const reader = format.kind === cloudFormat?.kind ? cloudFormat : format
+    rows.isLeaseFile = LEASE_KINDS.test(format.kind)
     reader.read(text, rows)
     rows.accounts.checkText(text, commentsOf(format, text), format.quotable)
     if (format === ownJson) return format.kind
@@ -259,6 +261,7 @@ function readText(text: string, rows: RowEmitter, cloudFormat?: TextFormat): str
   if (!isMarkdown && XML.test(text)) throw notRead('XML of an unknown program')
   const sheet = readDelimitedText(text)
   const tableFormat = tableFormats.find(({ recognizes }) => recognizes(sheet.rows))
+  rows.isLeaseFile = LEASE_KINDS.test(tableFormat?.kind ?? '')
   if (tableFormat === undefined) readTables([sheet], rows)
   else tableFormat.read(sheet.rows, rows)
   for (const { row, text } of sheet.swallowed) rows.unread(row, `inside a quoted cell: ${text}`)

@@ -70,6 +70,8 @@ export class RowEmitter {
   sheet: string | null = null
   /** Set for our own formats, whose texts are not tidied. */
   isExact = false
+  /** Set for a format that contains nothing but leases. */
+  isLeaseFile = false
   /** Returns a row's original cells for the preview; set by the table reader. */
   cellsOf: (row: number) => readonly string[] | null = () => null
 
@@ -80,6 +82,11 @@ export class RowEmitter {
     private readonly total: RowCount = new RowCount(),
   ) {
     this.stamps = choices.clusterUuid === null ? null : new Stamps(choices.clusterUuid)
+  }
+
+  /** A source that follows a server's scopes would otherwise change with every lease, although its ranges protect them. */
+  get importsLeases(): boolean {
+    return this.choices.leases ?? (this.choices.source === null || this.isLeaseFile)
   }
 
   network(
@@ -104,9 +111,9 @@ export class RowEmitter {
     fields: Pick<AddressItem, 'ip' | 'expiresMs'> & Partial<AddressItem>,
     notes?: readonly Clause[],
   ): void {
-    const { leases, nowMs } = this.choices
+    const { nowMs } = this.choices
     const isExpired = fields.expiresMs !== null && fields.expiresMs <= nowMs
-    if (!leases) this.leaveOut(row, 'address', fields.ip, ...LEASES_OFF_REASON)
+    if (!this.importsLeases) this.leaveOut(row, 'address', fields.ip, ...LEASES_OFF_REASON)
     else if (isExpired) this.leaveOut(row, 'address', fields.ip, clause('row-lease-expired'))
     else this.address(row, { tags: [IMPORTED_TAG], ...fields }, notes)
   }

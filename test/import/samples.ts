@@ -35,11 +35,11 @@ export const samples: { readonly [file: string]: Expected } = {
   'netbox-import-prefixes.csv': { kind: 'table', rows: { network: 3 } },
   'netbox-import-ip-ranges.csv': { kind: 'table', rows: { range: 3, address: 1 } },
   'infoblox-networks.csv': { kind: 'infoblox', rows: { network: 2 } },
-  'windows-dhcp-leases-de.csv': { kind: 'table', rows: { address: 3 }, reasons: [lease, lease] },
+  'windows-dhcp-leases-de.csv': { kind: 'table', rows: { address: 5 } },
   'isc-dhcpd.conf': { kind: 'dhcpd-conf', rows: { network: 4, range: 2, address: 1 } },
   'isc-dhcpd.leases': { kind: 'dhcpd-leases', rows: {}, reasons: Array(6).fill(lease) },
-  'isc-dhcpd-active.leases': { kind: 'dhcpd-leases', rows: {}, reasons: [lease, lease] },
-  'kea-leases4.csv': { kind: 'kea-leases', rows: {}, reasons: [lease, lease, lease] },
+  'isc-dhcpd-active.leases': { kind: 'dhcpd-leases', rows: { address: 2 } },
+  'kea-leases4.csv': { kind: 'kea-leases', rows: { address: 3 } },
   // Two of the A records have the same address.
   'bind-unit.tests.zone': { kind: 'zone-file', rows: { address: 4 } },
   'etc-hosts': { kind: 'hosts', rows: { address: 1 }, reasons: [/loopback/] },
@@ -65,8 +65,8 @@ export const samples: { readonly [file: string]: Expected } = {
   },
   'made-here/windows-leases-powershell.csv': {
     kind: 'table',
-    rows: { address: 2 },
-    reasons: [lease, /another machine answered/],
+    rows: { address: 3 },
+    reasons: [/another machine answered/],
   },
   // The range is split around ten excluded addresses and one reservation.
   'made-here/windows-netsh-dump.txt': {

@@ -158,7 +158,7 @@ t.test('dates in every notation', t => {
   t.end()
 })
 
-t.test('active leases are imported on request', t => {
+t.test('active leases are imported unless they are declined', t => {
   const nowMs = Date.UTC(2026, 5, 1)
   const expiry = Date.UTC(2026, 5, 2)
   const files: readonly (readonly [name: string, file: string])[] = [
@@ -181,11 +181,11 @@ t.test('active leases are imported on request', t => {
   ]
   const pc = { ip: '10.0.0.1', hostname: 'pc-1.corp', mac: '00:00:5e:00:53:01' }
   for (const [name, file] of files) {
-    const [lease, old, printer] = itemsOf(read(file, { leases: true, nowMs }))
+    const [lease, old, printer] = itemsOf(read(file, { nowMs }))
     t.match(lease, { ...pc, expiresMs: expiry, tags: ['status=dhcp'] }, name)
     t.match(old, { 'left-out': /expired/ }, name)
     if (name !== 'Kea') t.match(printer, { ip: '10.0.0.3', hostname: 'printer' }, name)
-    t.match(itemsOf(read(file, { nowMs }))[0], { 'left-out': /only on request/ }, name)
+    t.match(itemsOf(read(file, { leases: false, nowMs }))[0], { 'left-out': /skips leases/ }, name)
   }
   t.end()
 })

@@ -40,6 +40,8 @@ export const planTemplates = {
   'row-becomes-gateway': 'it becomes the gateway of {cidr}, not a host',
   'row-in-block-of-row': 'it lies in the block of row {row}',
   'row-lies-in': 'it lies in {range}',
+  'row-range-mentioned':
+    'the file mentions these addresses, so a range keeps them from automatic choice',
   'row-overlaps-row': 'some of it is in the range of row {row}',
   'row-leaves': 'it leaves {cidr}, in which it begins',
   'row-holds-network': 'the network {cidr} is in it',

@@ -47,7 +47,7 @@ export const readerTemplates = {
   'row-special': 'it is a loopback, link-local or other special address',
   'row-default-vpc': 'default VPC',
   'row-lease': 'a DHCP lease',
-  'row-leases-off': 'leases are imported only on request',
+  'row-leases-off': 'this import skips leases',
   'row-lease-expired': 'a lease that has expired',
   'row-name': 'it is a name, and names are not looked up',
   'row-vrf-name-taken': 'another VRF has the name {name}',

@@ -29,6 +29,7 @@ export type Mentioned = Place & {
 }
 type Source = Place & Pick<Mentioned, 'column' | 'hasRow'>
 
+const OCTET_MAX = 255
 const LEAD_CHARACTERS = 40
 const EXCERPT_CHARACTERS = 120
 /** The rows that say that nothing has the address, or only a DHCP client. */
@@ -48,6 +49,13 @@ const RANGE_JOINT =
 /** `.1` or `x.x.x.1`, and perhaps the other end of a range. */
 const LAST_OCTETS =
   /(?<![\w.])(?:[x*]\.){0,2}[x*]?\.(\d{1,3})(?: ?(?:-|\u2013|\u2014|bis|to) ?\.?(\d{1,3}))?(?![\w/]|\.\d)/gi
+/** `10.0.0.[1:20]`, `10.0.0.[1-20]` or `10.0.0.{1..20}`, and perhaps a step. */
+const BRACKETED_OCTETS =
+  /(?<![\w.])((?:\d{1,3}\.){3})[[{](\d{1,3})(?::|-|\.\.)(\d{1,3})(?:(?::|\.\.)([1-9]\d{0,2}))?[\]}]/g
+/** The key of a setting, at the start of a line of YAML, JSON or an INI file. */
+const SETTING_KEY = /^[\s{-]*["']?([a-z][\w-]*)["']?\s*[:=](?![\da-f]*:)/i
+/** Under these keys, `FIRST,LAST` is a range. Elsewhere it is a list, such as that of two DNS servers. */
+const COMMA_RANGE_KEY = /(?:used_ips|ranges?|(?:allocation|dhcp)[_-]pools?)$/i
 const MAY_HAVE_LAST_OCTET = /(?<!\d)\.\d/
 const ONLY_ADDRESSES = /^(?:[\da-f.:/\s,;\u2013\u2014-]|bis|to)+$/i
 
@@ -104,10 +112,14 @@ export class FileMentions {
 
   /** Comments count too: they often name what is set by hand. */
   scanText(text: string): void {
+    let key = ''
     for (let row = 1, start = 0; start < text.length; row++) {
       const end = text.indexOf('\n', start) + 1 || text.length
+      const line = text.slice(start, end)
+      key = SETTING_KEY.exec(line)?.[1] ?? key
+      const hasCommaRanges = COMMA_RANGE_KEY.test(key) && !/^\s*[#;]/.test(line)
       if (!this.#skippedRows.get(null)?.has(row))
-        this.#scan({ sheet: null, row, column: null }, text.slice(start, end), true)
+        this.#scan({ sheet: null, row, column: null }, line, true, hasCommaRanges)
       start = end
     }
   }
@@ -153,10 +165,10 @@ export class FileMentions {
   }
 
   /** @param isText a row's number then need not be that of the line with its address */
-  #scan(source: Source, text: string, isText: boolean): void {
+  #scan(source: Source, text: string, isText: boolean, hasCommaRanges = false): void {
     const isSettled = (ip: string): boolean =>
       this.#asked.has(ip) || (isText ? this.#free.has(ip) : this.#isFree(source, ip))
-    for (const { first, last, at } of stretchesIn(text)) {
+    for (const { first, last, at } of stretchesIn(text, hasCommaRanges)) {
       if (isSettled(first) && (last === undefined || isSettled(last))) continue
       const from = Math.max(0, at - LEAD_CHARACTERS)
       const start = text.length <= EXCERPT_CHARACTERS ? 0 : from
@@ -222,7 +234,8 @@ function mayMention(texts: readonly string[], at: number, head: FileColumn | und
 type Stretch = { readonly first: string; readonly last?: string; readonly at: number }
 
 /** The addresses and ranges in a text, without networks and what it calls their usable range. */
-export function* stretchesIn(text: string): Generator<Stretch> {
+export function* stretchesIn(text: string, hasCommaRanges = false): Generator<Stretch> {
+  if (/\.[[{]/.test(text)) yield* bracketedStretchesIn(text)
   const mentions = [...addressesIn(text)]
   for (let n = 0; n < mentions.length; n++) {
     const mention = mentions[n] as Mention
@@ -231,12 +244,40 @@ export function* stretchesIn(text: string): Generator<Stretch> {
     const next = mentions[n + 1]
     const gap = text.slice(end, Math.min(next?.at ?? text.length, end + LEAD_CHARACTERS))
     const [joint, octet] = RANGE_JOINT.exec(gap) ?? []
-    const isJoined = joint === gap && octet === undefined && next !== undefined
+    const isCommaRange = hasCommaRanges && isPair(text, mentions, n)
+    const isJoined = next !== undefined && (isCommaRange || (joint === gap && octet === undefined))
     const last = isJoined ? next.ip : octet && withLastOctet(first, octet)
     if (isJoined) n++
     const lead = text.slice(Math.max(0, at - LEAD_CHARACTERS), at)
     const label = lead.split(/\d\.\d|[;|]/).at(-1) ?? ''
     if (!USABLE.test(label)) yield last ? { first, last, at } : { first, at }
+  }
+}
+
+/** Whether commas join this address to the next one, and to no third. */
+function isPair(text: string, mentions: readonly Mention[], n: number): boolean {
+  const hasCommaAfter = (index: number): boolean => {
+    const one = mentions[index]
+    const next = mentions[index + 1]
+    return one !== undefined && next !== undefined && /^ ?, ?$/.test(text.slice(one.end, next.at))
+  }
+  const isMaskNext = NEVER_INVENTORY.test(mentions[n + 1]?.ip ?? '')
+  return hasCommaAfter(n) && !isMaskNext && !hasCommaAfter(n - 1) && !hasCommaAfter(n + 1)
+}
+
+function* bracketedStretchesIn(text: string): Generator<Stretch> {
+  for (const match of text.matchAll(BRACKETED_OCTETS)) {
+    const [, lead = '', from, to, by = '1'] = match
+    const at = match.index
+    const low = Math.min(Number(from), Number(to))
+    const high = Math.min(Math.max(Number(from), Number(to)), OCTET_MAX)
+    const first = readAddress(lead + low)
+    const last = readAddress(lead + high)
+    if (first === null || last === null || NEVER_INVENTORY.test(first)) continue
+    if (by === '1') yield { first, last, at }
+    else
+      for (let octet = low; octet <= high; octet += Number(by))
+        yield { first: first.replace(/\d+$/, String(octet)), at }
   }
 }
 

@@ -9,6 +9,7 @@ import type { Cell, Sheet } from '../tables/sheet.js'
 import { SheetRows } from '../tables/sheet-rows.js'
 import { readTables } from '../tables/tables.js'
 import type { TextFormat } from './format.js'
+import { HOST_RANGE, HostPatterns } from './host-patterns.js'
 import { isFilled, isObject, type JsonObject, parseJson } from './json-values.js'
 
 const DEPTH_MAX = 16
@@ -48,6 +49,7 @@ type Found = {
   /** The objects of all lists with the same key, wherever they are nested, and the keys under which those stand. */
   readonly lists: Map<string, { readonly objects: JsonObject[]; readonly parents: Set<string> }>
   readonly unreadKeys: NameList
+  readonly patterns: HostPatterns
   /** Only a source reads such a list as reservations. Scripts that import without one expect allocations. */
   readonly isReservedKey: (key: string) => boolean
 }
@@ -59,6 +61,7 @@ export function readLists(document: unknown, rows: RowEmitter): void {
   const found: Found = {
     lists: new Map(),
     unreadKeys: rows.unreadKeys,
+    patterns: new HostPatterns(),
     isReservedKey: key => rows.choices.source !== null && RESERVED_KEY.test(key),
   }
   const { lists } = found
@@ -92,7 +95,8 @@ function collect(value: unknown, place: Place, found: Found): boolean {
   // Ansible's `vars` name the servers that a group uses, not its members.
   if (typeof value !== 'object' || value === null || place.depth > DEPTH_MAX || key === 'vars')
     return false
-  const listed = [...recordsIn(value), ...plainAddressesIn(key, value, found)]
+  const expanded = key === 'hosts' ? withHostRanges(value, found.patterns) : value
+  const listed = [...recordsIn(expanded), ...plainAddressesIn(key, expanded, found)]
   const records = found.isReservedKey(key) ? listed.map(asReserved) : listed
   if (records.length === 0) return collectBelow(value, place, found)
   const list = found.lists.get(key) ?? { objects: [], parents: new Set() }
@@ -111,6 +115,17 @@ function collect(value: unknown, place: Place, found: Found): boolean {
     list.objects.push(isFilled(vrf) ? { ...cells, ...vrf } : cells)
   }
   return true
+}
+
+/** Replaces each of Ansible's ranges, whether it is a key or an entry of a list, with its hosts. */
+function withHostRanges(hosts: object, patterns: HostPatterns): object {
+  if (Array.isArray(hosts))
+    return hosts.flatMap(host => (typeof host === 'string' ? patterns.expand(host) : [host]))
+  if (!Object.keys(hosts).some(name => HOST_RANGE.test(name))) return hosts
+  const entries = Object.entries(hosts).flatMap(([pattern, variables]) =>
+    patterns.expand(pattern).map(name => [name, variables]),
+  )
+  return Object.fromEntries(entries)
 }
 
 function isNestedList(key: string, value: unknown, found: Found): boolean {

@@ -21,7 +21,7 @@ export function addWithExpiry(
   add: (expiresMs: number | null) => void,
 ): void {
   if ('ms' in expiry) add(expiry.ms)
-  else if (rows.choices.leases) rows.refuse(row, 'address', ip, expiry.fault)
-  // The expiry does not matter unless the user chose to import leases, and `rows.lease` then skips the row.
+  else if (rows.importsLeases) rows.refuse(row, 'address', ip, expiry.fault)
+  // The expiry does not matter unless leases are imported, and `rows.lease` then skips the row.
   else add(null)
 }

@@ -133,7 +133,7 @@ export function addDelegatedPrefix(
   const description = [DELEGATION, hostname].filter(Boolean).join('\n')
   if (cidr === null) rows.refuse(row, 'network', excerptOf(text), clause('row-bad-network'))
   // `lease` leaves the row out, and says why.
-  else if (!rows.choices.leases || (expiresMs ?? Infinity) <= rows.choices.nowMs)
+  else if (!rows.importsLeases || (expiresMs ?? Infinity) <= rows.choices.nowMs)
     rows.lease(row, { ip: cidr, expiresMs })
   else rows.add(row, { type: 'reserved-cidr', vrf: null, cidr, description, expiresMs })
 }

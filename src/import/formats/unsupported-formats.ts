@@ -3,6 +3,13 @@
 import { FileRefused } from '../refusal.js'
 import { firstLines } from './format.js'
 
+const TERRAFORM_BLOCK =
+  /^(?:(?:(?:resource|data) "\w+"|variable|module|provider|output) "[\w-]+"|locals|terraform) ?\{|^"terraform_version":/m
+/** A variable of a `.tfvars` file whose value is an object, a map of objects or a list of objects. */
+const TERRAFORM_VARIABLE = /^[\w-]+ *= *(?:\[\s*)?\{\s*(?:\/\/.*\n)*"?[\w.-]+"? *[=:]/m
+/** A table may quote a configuration in its cells. A comment or an assignment is not a table's header. */
+const TABLE_HEADER = /^(?!\/[/*]|[\w-]+ *= *["[{])[^<!].*[,;\t|]./
+
 /** Searched in a file's trimmed lines. The first match wins. */
 const otherKinds: readonly (readonly [name: string, sign: RegExp])[] = [
   ['a pfSense or OPNsense configuration', /^(?:<\?xml.*?>\s*)?<(?:pfsense|opnsense)>/m],
@@ -15,10 +22,8 @@ const otherKinds: readonly (readonly [name: string, sign: RegExp])[] = [
     /^(?:interface \S+(?: \S+)?|vlan \d+)\n(?:.*\n){0,20}?ip(?:v[46])? address [\da-f]+[.:]|^ip dhcp pool \S+$/m,
   ],
   ['a netplan file', /^network:\n(?:.*\n){0,3}?(?:ethernets|bonds|bridges|wifis):$/m],
-  [
-    'a Terraform file',
-    /^(?:resource "\w+"|variable|module|provider) "[\w-]+" \{|^"terraform_version":/m,
-  ],
+  ['a Terraform file', TERRAFORM_BLOCK],
+  ['a Terraform file', TERRAFORM_VARIABLE],
   ['a Debian interfaces file', /^iface \S+ inet6? (?:static|dhcp|manual|loopback)$/m],
   ['a WireGuard configuration', /^\[(?:Interface|Peer)\]\n(?:Address|\w+Key|ListenPort) ?=/m],
   ['a systemd or NetworkManager profile', /^\[(?:Match|connection)\]\n(?:Name|id|uuid)=/m],
@@ -32,8 +37,7 @@ const JSON_START = /^(?:\[ ?)?(?:$|\]$|\{ ?(?:$|"))/
 /** @throws FileRefused */
 export function refuseOtherKind(text: string): void {
   const lines = firstLines(text)
-  // A table may quote a configuration in its cells.
-  if (/^[^<!].*[,;\t|]./.test(lines[0] ?? '')) return
+  if (TABLE_HEADER.test(lines[0] ?? '')) return
   const start = lines.join('\n')
   const [name] = otherKinds.find(([, sign]) => sign.test(start)) ?? []
   if (name !== undefined) throw notRead(name)

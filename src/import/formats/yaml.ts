@@ -8,7 +8,7 @@ import { FLOW_YAML, readLists } from './json.js'
 const MEBIBYTES_MAX = 8
 /** A list's entry, or a key with a whole list or object; either is YAML even as the only line. */
 const COLLECTION = /^- +(?:\{ *)?[a-z][\w-]*: |^[\w-]+: +[[{]/i
-const KEY = /^(?:- +)?["']?[\w.-]+["']?:(?: |$)/
+const KEY = /^(?:- +)?["']?[\w.-]+(?:\[[\w:]+\][\w.-]*)*["']?:(?: |$)/
 
 /** Loaded lazily, as few files need it. */
 const library = (): typeof import('yaml') => createRequire(import.meta.url)('yaml')

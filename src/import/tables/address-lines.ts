@@ -259,8 +259,8 @@ class AddressLines {
     }
     const { item, notes } = addressItemOf(line, address, this.#label)
     const expiry = readDateCell(line.cell('expires'), this.context.dayOrder)
-    // An unreadable expiry matters only if the user chose to import leases.
-    if ('fault' in expiry && this.rows.choices.leases)
+    // An unreadable expiry matters only if leases are imported.
+    if ('fault' in expiry && this.rows.importsLeases)
       this.rows.refuse(row, 'address', ip, expiry.fault)
     else {
       const expiresMs = 'ms' in expiry ? expiry.ms : null

@@ -92,7 +92,7 @@ export function ImportOptions({ importJob, choices: savedChoices }: Props): Reac
       {hasLeases && (
         <SelectField
           label={t('currentLeases')}
-          value={String(choices.leases ?? false)}
+          value={String(choices.leases ?? true)}
           onChange={value => changeChoices({ leases: value === 'true' })}
           options={[
             ['false', t('skip')],

@@ -132,6 +132,12 @@ t.test('a kind of file that is not read is named', async t => {
     'neither a table': 'begin\nlisten on 10.1.0.1 now\nend\n',
   }))
     t.throws(() => read(text), new RegExp(`This is .*${name}.*is not read`), name)
+  for (const text of [
+    'hosts = {\n  web = {\n    addr = "10.1.0.5"\n  }\n}\n',
+    'dns = ["10.1.0.2", "10.1.0.3"]\nhosts = [\n  { addr = "10.1.0.5", name = "web" },\n]\n',
+    '// Hosts, by name\nlocals {\n  web = "10.1.0.5"\n}\n',
+  ])
+    t.throws(() => read(text), /This is a Terraform file/, text)
 })
 
 t.test('a table that quotes a configuration is read', async t => {

@@ -372,14 +372,20 @@ t.test('each format is parsed into the expected rows', async t => {
   for (const [name, file, rows] of examples) t.strictSame(summarizeRows(file), rows, name)
 })
 
-t.test('dnsmasq leases are imported on request', async t => {
+t.test('a lease file imports its leases, unless they are declined', async t => {
   const file =
     '1893456000 00:11:22:33:44:55 10.0.0.5 laptop *\nduid 00:01:00:01\n0 1234 2001:db8::6 * 00:01'
-  t.strictSame(summarizeRows(file, { leases: true }), [
+  t.strictSame(summarizeRows(file), [
     'address 10.0.0.5 expiresMs=1893456000000 hostname=laptop mac=00:11:22:33:44:55 tags=status=dhcp',
     'address 2001:db8::6 tags=status=dhcp',
   ])
-  t.match(summarizeRows(file), [/only on request/, /only on request/])
+  t.match(summarizeRows(file, { leases: false }), [/skips leases/, /skips leases/])
+  t.same(summarizeRows(file, { source: 'dhcp' }), summarizeRows(file))
+  const table =
+    'IPAddress,ClientId,AddressState,LeaseExpiryTime\n10.0.0.1,00-00-5e-00-53-01,Active,2030-01-01'
+  t.match(summarizeRows(table), [/^address/])
+  t.match(summarizeRows(table, { source: 'dhcp' }), [/skips leases/], 'a source needs the option')
+  t.match(summarizeRows(table, { source: 'dhcp', leases: true }), [/^address/])
 })
 
 t.test('included files are reported', async t => {

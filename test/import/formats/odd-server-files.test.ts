@@ -32,7 +32,11 @@ t.test('a lease with an unreadable expiry is refused, and does not last for ever
   for (const file of files) {
     t.match(summarizeRows(file, { leases: true }).at(-1), /^refused 10.0.0.1: .*date/, file)
     t.ok(reservesAddress(file), 'its address is reserved, because the client may still use it')
-    t.match(summarizeRows(file).at(-1), /^left-out 10.0.0.1: .*lease/, 'unless leases are left out')
+    t.match(
+      summarizeRows(file, { leases: false }).at(-1),
+      /^left-out 10.0.0.1: .*lease/,
+      'unless leases are left out',
+    )
   }
 })
 

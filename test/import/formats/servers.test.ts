@@ -246,7 +246,7 @@ t.test('a reverse zone without its name asks for it, and the advice works', asyn
   ])
 })
 
-t.test('a delegated prefix is a lease, and is imported only on request', async t => {
+t.test('a delegated prefix is a lease, and is skipped with the others', async t => {
   const file = 'address,valid_lifetime,expire,lease_type,prefix_len\n2001:db8::,60,1898274347,2,56'
-  t.match(summarizeRows(file), [/^left-out 2001:db8::\/56: .*only on request/])
+  t.match(summarizeRows(file, { leases: false }), [/^left-out 2001:db8::\/56: .*skips leases/])
 })

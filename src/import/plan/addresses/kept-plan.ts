@@ -9,8 +9,8 @@ import {
 } from '../../../ledger/index.js'
 import { excerptOf } from '../../cells/field-limits.js'
 import { type Clause, clause, type Sentence } from '../../clauses/clause.js'
-import { isOfDhcp } from '../../completeness/mentioned.js'
 import { MENTIONED_RANGE_MAX, OTHER_ROWS_MAX } from '../../limits.js'
+import { NameList } from '../../name-list.js'
 import type { PlanParts } from '../plan-parts.js'
 import type { PlanRequest, Rehearsing } from '../rehearsed-plan.js'
 import type { ShownRow } from '../stored-rows.js'
@@ -59,7 +59,9 @@ export function* planKept(
   }
   const kept = all.filter(one => !dropped.has(one))
   for (const _ of parts.addLastSteps(kept.map(stepOf))) yield null
-  return { kept, notes: why === null ? [] : stayFree(refused, why) }
+  const cutRanges = new NameList('row-ranges-mentioned', range => range)
+  for (const { range, isRangeCut } of all) if (range && isRangeCut) cutRanges.add(range)
+  return { kept, notes: [...(why === null ? [] : stayFree(refused, why)), ...cutRanges.notes] }
 }
 
 /** The addresses that a refused step would have taken. */
@@ -67,13 +69,19 @@ export function addressesOfRefused(
   command: ImportCommand,
   shown: () => Pick<ShownRow, 'row' | 'sheet' | 'value' | 'cells'>,
 ): KeptAddress[] {
-  const isPlacing = command.type === 'allocation.create' || command.type === 'reservation.add'
-  if (!isPlacing || isOfDhcp(command) || 'isHold' in command || 'outside' in command) return []
+  const isPlacing =
+    command.type === 'allocation.create' ||
+    command.type === 'reservation.add' ||
+    command.type === 'range.create'
+  const isOutside = 'outside' in command && command.outside
+  if (!isPlacing || !command.vrf || 'isHold' in command || isOutside) return []
+  const { vrf } = command
   const { row, sheet, value, cells } = shown()
   const [first = null, last = first] = value.split('-').map(text => parseAddress(text))
   if (first === null || last === null) return []
   const text = excerptOf(cells?.filter(Boolean).join(' | ') || value)
-  const length = Math.min(Number(last.value - first.value) + 1, MENTIONED_RANGE_MAX)
+  const count = Number(last.value - first.value) + 1
+  const length = Math.min(count, MENTIONED_RANGE_MAX)
   return Array.from({ length }, (_, at) => {
     const ip = formatAddress(first.family, first.value + BigInt(at))
     return {
@@ -81,8 +89,9 @@ export function addressesOfRefused(
       sheet,
       column: null,
       text,
-      vrf: command.vrf,
+      vrf,
       ip,
+      ...(count > length && { isRangeCut: true }),
       ...(length > 1 && { range: value }),
     }
   })

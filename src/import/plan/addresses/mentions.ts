@@ -3,12 +3,17 @@
 import {
   type Address,
   type AddressRange,
+  type Family,
   formatAddress,
+  formatCidr,
   type HostCidr,
+  intersectRanges,
   isDhcpField,
   networkRange,
   parseAddress,
   rangeContains,
+  rangeSize,
+  rangesOverlap,
   usableRange,
 } from '../../../ledger/index.js'
 import { excerptOf } from '../../cells/field-limits.js'
@@ -22,10 +27,12 @@ import { isOfDhcp, type Mentioned, stretchesIn } from '../../completeness/mentio
 import { MENTIONED_RANGE_MAX, OTHER_ROWS_MAX } from '../../limits.js'
 import { NameList } from '../../name-list.js'
 import type { AddressItem, Item, ItemRow, Place } from '../../rows.js'
+import { isScopeItem } from '../dhcp.js'
 import { EndColumns } from '../networks/end-columns.js'
+import type { EnclosingNetwork } from '../networks/networks.js'
 import type { PlannedRow } from '../types.js'
 import type { AddressPlanner } from './addresses.js'
-import { nearlyFills } from './ranges.js'
+import { MentionedRanges } from './mentioned-ranges.js'
 
 /** Addresses of different networks that are this far apart do not form a range. */
 const UNRELATED_DISTANCE = 65_536n
@@ -37,6 +44,8 @@ export type KeptAddress = Place &
     readonly ip: string
     /** The mentioned range that the address is part of, as `FIRST-LAST`. */
     readonly range?: string
+    /** Only the beginning of that range is reserved. */
+    readonly isRangeCut?: true
     /** It comes from a zone, which may name every address of a future DHCP pool. */
     readonly isFromZone?: true
     /** It lies in an existing network in which the file has no row. */
@@ -50,6 +59,8 @@ type Candidate = Mentioned &
     readonly isRefused?: true
     /** It comes from an export or a copy, which must not change the networks that its texts refer to. */
     readonly isExported?: true
+    /** Its row is a named range, so what other ranges cover needs no protection. */
+    readonly isNamed?: true
   }
 
 /** Whether a later range or DHCP pool may take the address. */
@@ -61,7 +72,8 @@ export class Mentions {
   /** From the rows' own texts and verdicts. Their VRF is known. */
   readonly #ofRows = new Map<string, Candidate>()
   readonly #networks = new NameList('row-networks-mentioned')
-  readonly #ranges = new NameList('row-ranges-mentioned', range => range)
+  readonly #ranges: MentionedRanges
+  readonly #unprotected = new NameList('row-ranges-mentioned', range => range)
   readonly #endColumns = new EndColumns()
   /** The VRF of the lines that the reader found something in, once a row of theirs has one. */
   readonly #vrfOfLine = new Map<string, string | null>()
@@ -75,6 +87,7 @@ export class Mentions {
     readonly addresses: AddressPlanner,
     readonly read: readonly Mentioned[],
   ) {
+    this.#ranges = new MentionedRanges(addresses.networks)
     for (const one of read) this.#vrfOfLine.set(lineOf(one), null)
   }
 
@@ -90,8 +103,15 @@ export class Mentions {
       const takesAddresses = ['address', 'range', 'reservation'].includes(row.type)
       hasOwnRow ||= takesAddresses
       isNew ||= row.step !== null
-      if (mayBeKept && takesAddresses && (row.result === 'refused' || row.result === 'left-out'))
-        this.#addOfRow({ ...refusedRow(vrf, row), ...sourceOf(item) })
+      const isSkipped = row.result === 'refused' || (mayBeKept && row.result === 'left-out')
+      if (takesAddresses && isSkipped)
+        this.#addOfRow({
+          ...refusedRow(vrf, row),
+          ...sourceOf(item),
+          ...(item.type === 'named-range' && { isNamed: true }),
+        })
+      const isPool = row.type === 'address' && item.type === 'address' && isScopeItem(item)
+      if (row.result === 'add' && (row.type === 'range' || isPool)) this.#ranges.noteAdded(vrf, row)
       yield row
     }
     if (!mayBeKept) return
@@ -109,8 +129,11 @@ export class Mentions {
     for (const text of textsOf(item)) if (typeof text === 'string') this.#addText(parsed, vrf, text)
   }
 
-  /** After the last row. @param defaultVrf that of the rows without one @returns in the order of the file's sheets */
-  *finish(defaultVrf: string): Generator<null, KeptAddress[]> {
+  /**
+   * Call it after the last row. It yields the rows of the named ranges that protect long mentioned ranges.
+   * @param defaultVrf that of the rows without one @returns in the order of the file's sheets
+   */
+  *finish(defaultVrf: string): Generator<PlannedRow | null, KeptAddress[]> {
     const candidates: Candidate[] = [...this.read, ...this.#ofRows.values()]
     for (const one of candidates) {
       const first = parseAddress(one.first)
@@ -130,7 +153,7 @@ export class Mentions {
   }
 
   get notes(): Sentence[] {
-    return [...this.#networks.notes, ...this.#ranges.notes, ...this.#endColumns.notes]
+    return [...this.#networks.notes, ...this.#unprotected.notes, ...this.#endColumns.notes]
   }
 
   #addText({ row, sheet, item }: ItemRow, vrf: string, text: string): void {
@@ -173,16 +196,14 @@ export class Mentions {
     return covered.length === 0 ? defaultVrf : null
   }
 
-  *#protect(vrf: string, one: Candidate, first: Address): Generator<null> {
+  *#protect(vrf: string, one: Candidate, first: Address): Generator<PlannedRow | null> {
     const { family } = first
     const last = one.last === undefined ? null : parseAddress(one.last)
     const network = this.addresses.networks.at(vrf, first)?.cidr ?? null
-    if (last?.family === family && isRange({ first: first.value, last: last.value }, network)) {
-      const from = { ...one, range: `${one.first}-${one.last}` }
-      for (const value of this.#valuesOf(from, { first: first.value, last: last.value }, network)) {
-        this.#consider(vrf, { family, value }, from)
-        yield null
-      }
+    const range = last?.family === family ? rangeOf(one, first.value, last.value, network) : null
+    if (range !== null) {
+      const text = `${formatAddress(family, range.first)}-${formatAddress(family, range.last)}`
+      yield* this.#protectRange(vrf, { ...one, range: text }, family, range)
     } else {
       this.#consider(vrf, first, one)
       if (last?.family === family) this.#consider(vrf, last, one)
@@ -191,22 +212,60 @@ export class Mentions {
     if (network !== null) this.#endColumns.add(one, first.value, usableRange(network), isKept)
   }
 
-  /** The addresses of a range to reserve. A range that is not reserved in full is named in a note. */
-  #valuesOf(
+  /** A long range that leaves its network or contains subnets is not protected in full, and is named in a note. */
+  *#protectRange(
+    vrf: string,
     one: Candidate & { readonly range: string },
+    family: Family,
     range: AddressRange,
-    network: HostCidr | null,
-  ): bigint[] {
-    if (network === null && one.isElsewhere) return []
-    const fillsNetwork = network !== null && !one.isRefused && nearlyFills(range, network)
+  ): Generator<PlannedRow | null> {
+    const { networks } = this.addresses
+    const network = networks.at(vrf, { family, value: range.first })
+    if (network === null && one.isElsewhere) return
+    const usable = network && usableRange(network.cidr)
+    const isInside = network !== null && rangeContains(networkRange(network.cidr), range)
     // Such a range only describes the network.
-    if (fillsNetwork && rangeContains(range, usableRange(network))) return []
-    const count = Number(range.last - range.first) + 1
-    const isOnlyNamed = fillsNetwork || one.isElsewhere
-    if (!isOnlyNamed && count <= MENTIONED_RANGE_MAX)
-      return Array.from({ length: count }, (_, at) => range.first + BigInt(at))
-    this.#ranges.add(one.range)
-    return isOnlyNamed ? [] : [range.first, range.last]
+    if (usable !== null && !one.isRefused && rangeContains(range, usable)) return
+    if (!isInside && rangeSize(range) <= MENTIONED_RANGE_MAX)
+      return yield* this.#reserve(vrf, one, family, range)
+    if (!isInside) this.#unprotected.add(one.range)
+    if (network === null || usable === null) return
+    const part = intersectRanges(range, usable)
+    if (part === null) return
+    if (!one.isNamed && this.#ranges.mayReserve(vrf, network, part))
+      return yield* this.#reserve(vrf, one, family, part)
+    if (this.#hasSubnetIn(vrf, network, part)) return this.#unprotected.add(one.range)
+    for (const piece of yield* this.#ranges.uncovered(vrf, network, part)) {
+      if (piece.first === piece.last || this.#ranges.mayReserve(vrf, network, piece))
+        yield* this.#reserve(vrf, one, family, piece)
+      else if (!(yield* this.#hasFree(vrf, family, piece))) continue
+      // An export or a copy has all the ranges of its original.
+      else if (one.isExported && !one.isRefused) this.#unprotected.add(one.range)
+      else yield this.#ranges.rowFor(one, vrf, network, piece)
+    }
+  }
+
+  /** A named range cannot contain a network. */
+  #hasSubnetIn(vrf: string, { cidr }: EnclosingNetwork, range: AddressRange): boolean {
+    const { networks, state } = this.addresses
+    if (networks.inside(vrf, cidr, range) !== null) return true
+    const { inside } = state.surroundings(vrf, formatCidr(cidr), Infinity)
+    return inside.some(subnet => rangesOverlap(networkRange(subnet), range))
+  }
+
+  *#hasFree(vrf: string, family: Family, range: AddressRange): Generator<null, boolean> {
+    for (let value = range.first; value <= range.last; value++) {
+      if (this.#staysFree(vrf, { family, value })) return true
+      yield null
+    }
+    return false
+  }
+
+  *#reserve(vrf: string, one: Candidate, family: Family, range: AddressRange): Generator<null> {
+    for (let value = range.first; value <= range.last; value++) {
+      this.#consider(vrf, { family, value }, one)
+      yield null
+    }
   }
 
   #consider(vrf: string, address: Address, from: Candidate): void {
@@ -245,11 +304,21 @@ export class Mentions {
 
 const lineOf = ({ sheet, row }: Place): string => `${row} ${sheet}`
 
-/** A text such as "NAT from 10.1.1.3 to 192.0.2.1" looks like a range, but mentions two single addresses. */
-function isRange(range: AddressRange, network: HostCidr | null): boolean {
-  const distance = range.last - range.first
+/**
+ * A text such as "NAT from 10.1.1.3 to 192.0.2.1" looks like a range, but mentions two single addresses. A row's own
+ * range is one even if it is mistyped, so that it is very long or runs backwards.
+ * @returns null if the ends form no range
+ */
+function rangeOf(
+  one: Candidate,
+  first: bigint,
+  last: bigint,
+  network: HostCidr | null,
+): AddressRange | null {
+  const range = first < last ? { first, last } : { first: last, last: first }
   const isInOneNetwork = network !== null && rangeContains(networkRange(network), range)
-  return distance > 0n && (isInOneNetwork || distance < UNRELATED_DISTANCE)
+  if (first >= last) return first > last && one.hasRow && isInOneNetwork ? range : null
+  return isInOneNetwork || one.isRefused || last - first < UNRELATED_DISTANCE ? range : null
 }
 
 function sourceOf(item: Item): Pick<Candidate, 'isFromZone' | 'isExported'> {

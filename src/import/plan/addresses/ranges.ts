@@ -17,6 +17,17 @@ export class PlannedRanges {
     return other
   }
 
+  /** Adds the parts of the range that no other covers. */
+  cover(range: RowRange): void {
+    for (const piece of withoutRanges(range, this.overlapping(range)))
+      this.take({ ...piece, row: range.row })
+  }
+
+  overlapping(range: AddressRange): AddressRange[] {
+    const end = firstAtOrAfter(this.#ranges, range.last + 1n, ({ first }) => first)
+    return this.#ranges.slice(this.#insertionIndex(range), end)
+  }
+
   /** @returns the row of an overlapping range, or null */
   rowAt(range: AddressRange): number | null {
     const next = this.#ranges[this.#insertionIndex(range)]
@@ -42,6 +53,22 @@ export function splitAroundHoles(
     from = hole + 1n
   }
   if (from <= last) pieces.push({ first: from, last })
+  return pieces
+}
+
+/** The parts of a range that none of the others covers. */
+export function withoutRanges(
+  range: AddressRange,
+  others: readonly AddressRange[],
+): AddressRange[] {
+  const pieces: AddressRange[] = []
+  let from = range.first
+  for (const other of others.toSorted((one, next) => (one.first < next.first ? -1 : 1))) {
+    if (other.first > range.last) break
+    if (other.first > from) pieces.push({ first: from, last: other.first - 1n })
+    if (other.last >= from) from = other.last + 1n
+  }
+  if (from <= range.last) pieces.push({ first: from, last: range.last })
   return pieces
 }
 

@@ -149,9 +149,11 @@ t.test('what cannot be kept is named', async t => {
   t.match(held.import(file).notes.join('\n'), /cannot be kept.*upgraded.*\n.*stay free.*10.1.0.1\./)
 
   const importer = await Importer.start(t)
-  const ranges = [0, 4, 8].map(n => `10.1.${n}.1-10.1.${n + 3}.250`).join(' ')
-  const { kept, notes } = importer.import(`Subnet,Description\n10.1.0.0/16,${ranges}`)
-  t.equal(kept.length, KEPT_PER_NETWORK_MAX)
+  const mentioning = (...thirds: number[]): string =>
+    `Subnet,Description\n10.1.0.0/16,${thirds.map(n => `10.1.${n}.1-10.1.${n + 3}.250`).join(' ')}`
+  const earlier = importer.import(mentioning(0, 4))
+  const { kept, notes } = importer.import(mentioning(8))
+  t.equal(earlier.kept.length + kept.length, KEPT_PER_NETWORK_MAX)
   t.match(notes.join('\n'), /cannot be kept.*has 3000 reservations.*\n.*stay free.*10.1.11.197/)
   t.equal((await importer.harness.call('DELETE', '/api/v1/networks/net-1')).status, 204)
 })

@@ -17,34 +17,39 @@ function originsOf({ parts }: Preview): string[] {
     )
 }
 
+t.test("another network of the row's VRF gets single addresses and ranges", async t => {
+  const importer = await start(t)
+  importer.import('Subnet,VRF\n10.9.0.0/24,red\n10.9.0.0/24,default')
+  const { kept } = importer.import(
+    'Subnet,VRF,Notes\n10.1.0.0/24,red,10.9.0.2 and 10.9.0.10-11 and 10.8.0.10-20',
+  )
+  t.same(
+    kept.map(({ vrf, ip }) => `${vrf} ${ip}`),
+    ['red 10.9.0.2', 'red 10.9.0.10', 'red 10.9.0.11'],
+  )
+  const exported = 'entry,network,description\nnetwork,10.2.0.0/24,see 10.9.0.3'
+  t.same(importer.preview(exported).kept, [], 'an export leaves other networks alone')
+})
+
 t.test(
-  "another network of the row's VRF gets single addresses, and its ranges are named",
+  'a long range is only named if it contains subnets, and a whole network is ignored',
   async t => {
     const importer = await start(t)
-    importer.import('Subnet,VRF\n10.9.0.0/24,red\n10.9.0.0/24,default')
-    const { kept, notes } = importer.import(
-      'Subnet,VRF,Notes\n10.1.0.0/24,red,10.9.0.2 and 10.9.0.10-20 and 10.8.0.10-20',
+    const { kept, notes, rows } = importer.preview(
+      'Subnet,Notes\n10.2.0.0/16,10.2.0.1-10.2.9.1\n10.2.3.0/24,\n10.3.0.0/24,10.3.0.1-254',
     )
-    t.same(
-      kept.map(({ vrf, ip }) => `${vrf} ${ip}`),
-      ['red 10.9.0.2'],
-    )
-    t.match(notes.join(), 'does not protect: 10.9.0.10-10.9.0.20. ')
-    const exported = 'entry,network,description\nnetwork,10.2.0.0/24,see 10.9.0.3'
-    t.same(importer.preview(exported).kept, [], 'an export leaves other networks alone')
+    t.same([kept, rows.filter(({ type }) => type === 'range')], [[], []])
+    t.match(notes.join(), 'does not protect: 10.2.0.1-10.2.9.1. ')
   },
 )
 
-t.test('a range that is too large to reserve is named', async t => {
+t.test('ranges become named ranges once a network has many import reservations', async t => {
   const importer = await start(t)
-  const { kept, notes } = importer.preview(
-    'Subnet,Notes\n10.1.0.0/24,10.1.0.10-250\n10.2.0.0/16,10.2.0.1-10.2.9.1\n10.3.0.0/24,10.3.0.1-254',
-  )
-  t.same(
-    kept.map(({ ip }) => ip),
-    ['10.2.0.1', '10.2.9.1'],
-  )
-  t.match(notes.join(), 'does not protect: 10.1.0.10-10.1.0.250, 10.2.0.1-10.2.9.1. ')
+  const file = 'Subnet,Notes\n10.2.0.0/16,10.2.4.0-10.2.7.255; 10.2.8.0-10.2.11.255; 10.2.20.1-9'
+  const { kept, rows } = importer.import(file)
+  t.equal(kept.length, 2048)
+  t.match(rows.at(-1), { type: 'range', value: '10.2.20.1-10.2.20.9', result: 'add' })
+  t.equal(importer.preview(file).parts.stepCount, 0)
 })
 
 t.test('steps record the origin, and a single mention wins', async t => {

@@ -77,7 +77,8 @@ const importOptions = {
   ),
   leases: Type.Optional(
     Type.Boolean({
-      description: 'Also import active DHCP leases, with their expiry times.',
+      description:
+        'Import active DHCP leases, with their expiry times. Default: true, but the run of a source imports them only from the lease files of dhcpd, Kea and dnsmasq.',
     }),
   ),
   old_server: Type.Optional(

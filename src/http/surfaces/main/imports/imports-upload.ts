@@ -172,7 +172,7 @@ function uploadOf(
       ...noChoices,
       encoding: (requestOptions.encoding ?? null) as Choices['encoding'],
       dayOrder: (requestOptions.day_order ?? null) as Choices['dayOrder'],
-      leases: requestOptions.leases === true,
+      leases: requestOptions.leases ?? null,
       zones: requestOptions.zones === true,
       origin: parseOrigin(requestOptions.origin),
       fileName: name,
