@@ -4,11 +4,12 @@ import { throwIfFaulty } from '../../../../../src/cli/commands/imports/import-ru
 import { CommandError } from '../../../../../src/cli/errors.js'
 import { OBJECT_ID } from '../../../../../src/export/entry.js'
 import type { Entry } from '../../../../../src/export/index.js'
+import type { Call } from '../../../../../src/http/call.js'
+import { uploaderOf } from '../../../../../src/http/surfaces/main/imports/imports.js'
 import {
   ImportView,
   plannedSummary,
   presentFindings,
-  wordRefusal,
 } from '../../../../../src/http/surfaces/main/imports/imports-view.js'
 import { noChoices, packList, type ShownRow } from '../../../../../src/import/index.js'
 import { PackedRows, RowPacker } from '../../../../../src/import/packed-rows.js'
@@ -95,11 +96,7 @@ export class Site {
     const access = await this.#signIn()
     const text = fileOf(listing, name === 'first' ? this.setting.format : 'json')
     const planned = await planSourceRun(
-      {
-        access,
-        isClosing: () => false,
-        word: ({ refusal, planned }) => wordRefusal(access, refusal, planned),
-      },
+      uploaderOf({ access, app: { draining: false } } as Call),
       {
         name: null,
         file: parse(text, name, this.harness.gateway.timeMs),
