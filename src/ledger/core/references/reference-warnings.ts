@@ -1,6 +1,10 @@
 // Warns that a DNS record or DHCP setting refers to an address that a host takes or leaves.
 
-import { DNS_WARNING_VERSION, REFERENCE_VERSION } from '../../declarations/command-versions.js'
+import {
+  DNS_WARNING_VERSION,
+  FOLLOW_VERSION,
+  REFERENCE_VERSION,
+} from '../../declarations/command-versions.js'
 import type { DnsRecord } from '../../features/dns/entities.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
@@ -41,8 +45,10 @@ export function warnOfRecordsTo(
   sinceRevision = 0,
 ): void {
   if (!context.state.zones.hasAddressRecords(context.rows.names)) return
+  // A host may have the record's full name without publishing it, as one from a reverse zone's file does.
+  const hostname = context.version >= FOLLOW_VERSION ? claim.hostname?.toLowerCase() : null
   const isSurprise = ({ name, revision }: DnsRecord) =>
-    revision > sinceRevision && name !== fqdnOf(claim, context.state.zones)
+    revision > sinceRevision && name !== hostname && name !== fqdnOf(claim, context.state.zones)
   const isWanted: Filter = one => one.kind === 'record' && isSurprise(one.record)
   for (const { ip, reference } of firstReferences(context, claim, isWanted))
     if (reference.kind === 'record')

@@ -48,7 +48,12 @@ t.test('a forward and a reverse zone answer as their files, in either order', as
       [reverse, forward],
     ]) {
       const site = await Site.start(t, table)
-      for (const file of files) t.same(site.import(file).notes, [])
+      // Without a network, the forward zone's names are records, and the reverse zone gives the address of `ns` to `clock`.
+      const notes = table === '' && files[0] === forward ? ['Rows with warnings: 1.'] : []
+      t.same(
+        files.flatMap(file => site.import(file).notes),
+        notes,
+      )
       t.same(await site.answers('lab.example'), [
         'clock A 10.0.0.53',
         'm 90 MX 1 web.lab.example.',
