@@ -33,7 +33,7 @@ export {
 } from './plan/rehearsed-plan.js'
 export { afterExclusions, isExcluded } from './plan/sources/exclusions.js'
 export { type ListingFault, ListingRefused, requireFittingListing } from './plan/sources/guards.js'
-export type { SourceEntry, SourceTerms } from './plan/sources/types.js'
+export type { FieldAuthors, SourceEntry, SourceTerms } from './plan/sources/types.js'
 export { type Reason, reasonOf, type ShownRow, unpackRows } from './plan/stored-rows.js'
 export {
   type ExportedObject,

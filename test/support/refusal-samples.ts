@@ -65,6 +65,12 @@ export const refusalSamples: {
   'too-many-sources': { code: 'too-many-sources', max: 1000 },
   'not-owned-by-source': { code: 'not-owned-by-source', name: 'aws-prod', what: '10.64.1.0/24' },
   'source-cannot-hand-over': { code: 'source-cannot-hand-over', what: '10.64.1.0/24' },
+  'source-awaits-lease': {
+    code: 'source-awaits-lease',
+    ip: '10.64.1.10',
+    mac: '02:00:00:00:00:01',
+    until: '2027-01-10T08:30:00.000Z',
+  },
   'source-cannot-take': { code: 'source-cannot-take', what: '10.64.1.0/24', why: 'source' },
   'source-cannot-remove': {
     code: 'source-cannot-remove',

@@ -1,5 +1,7 @@
 // Status and messages for each refusal (rejected command) about file imports.
+
 import type { ImportState } from '../../ledger/index.js'
+import { wholeSeconds } from '../answer/timestamps.js'
 import type { Refusals } from './refusal-table.js'
 
 const statePhrases: { readonly [State in ImportState]: string } = {
@@ -13,6 +15,7 @@ const statePhrases: { readonly [State in ImportState]: string } = {
 }
 
 const removalObstacles = {
+  source: 'is listed by another source',
   holder: 'has a holder',
   dhcp: 'may be in use by a DHCP client',
   facet: 'is a pool or a region',
@@ -79,6 +82,13 @@ export const importRefusals = {
     status: 409,
     english: ({ name, what }) => `The source ${name} does not own ${what}, so it cannot change it.`,
     chinese: '该条目不属于此导入来源，无法更改',
+  },
+  'source-awaits-lease': {
+    status: 409,
+    english: ({ ip, mac, until }) =>
+      `The DHCP client ${mac} may use ${ip} until ${wholeSeconds(until)}, so the source cannot give the address to another row yet. If the listing swaps running hosts, move one of them to a free address first.`,
+    chinese: '原 DHCP 客户端仍可使用该地址，导入来源暂时无法将其分配给其他条目',
+    fields: ({ ip, mac, until }) => ({ ip, mac_address: mac, until: wholeSeconds(until) }),
   },
   'source-cannot-take': {
     status: 409,

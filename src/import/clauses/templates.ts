@@ -6,6 +6,7 @@ import { planTemplates } from './plan-templates.js'
 import { readerTemplates } from './reader-templates.js'
 import { siteTemplates } from './site-templates.js'
 import { sourceTemplates } from './source-templates.js'
+import { successionTemplates } from './succession-templates.js'
 import { takeOverTemplates } from './take-over-templates.js'
 
 export const templates = {
@@ -17,4 +18,5 @@ export const templates = {
   ...lossTemplates,
   ...copyTemplates,
   ...sourceTemplates,
+  ...successionTemplates,
 } as const

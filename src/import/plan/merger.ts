@@ -22,7 +22,7 @@ export type MergeTerms<Set> = {
 
 export class Merger {
   /** Set only in a source's run. */
-  source: Pick<SourcePlan, 'claim' | 'owns'> | null = null
+  source: SourcePlan | null = null
   /** By type and key. */
   readonly #firstItems = new Map<string, Compared>()
 

@@ -12,6 +12,7 @@ import { separateReservedClouds } from './networks/cloud-vrfs.js'
 import type { PlacedItem } from './networks/implied-networks.js'
 import { RefusedNetworks } from './networks/refused-networks.js'
 import { Planner } from './planner.js'
+import type { SourcePlan } from './sources/source-plan.js'
 import { placeVpcs } from './sources/vpc-placement.js'
 import type { PlannedRow, PlanningState, PlanOptions } from './types.js'
 import { UnreadValues } from './unread-values.js'
@@ -58,7 +59,7 @@ export function* makePlan(
   const mentions = new Mentions(planner.addresses, keeping.mentioned)
   const unreadValues = new UnreadValues()
   const finishRows = (row: ItemRow, planned: Iterable<PlannedRow>): Iterable<PlannedRow> => {
-    // A source makes no import reservations, so it need not look for mentioned addresses.
+    // A source reserves no address that the text of a row mentions, because a later listing may describe it otherwise.
     const finished =
       planner.source?.withMarks(vrfOf(row), planned) ?? mentions.watch(row, vrfOf(row), planned)
     return unreadValues.watch(row, finished)
@@ -89,7 +90,8 @@ export function* makePlan(
   for (const [at, row] of rows.all()) {
     // A row without an item already has its result: the parser refused or skipped it.
     if (!('item' in row)) {
-      yield { changes: [], step: null, ...row, reason: vpcs?.reasons.get(at) ?? row.reason }
+      const reason = vpcs?.reasons.get(at) ?? row.reason
+      yield { changes: [], step: null, ...row, reason, ...planner.source?.verdictOfSkipped(at) }
       continue
     }
     const isEarly = earlyTypes.includes(row.item.type)
@@ -102,8 +104,26 @@ export function* makePlan(
   for (const [row, planned] of planner.planWaiting()) yield* finishRows(row, planned)
   for (const note of yield* planner.finish()) notes.push([note])
   notes.push(...unreadValues.notes)
-  if (source) return
+  if (planner.source !== null) {
+    keeping.found = yield* keptBySource(planner.source, mentions, planner.vrfs.nameHere(null))
+    return
+  }
   keeping.found = yield* mentions.finish(planner.vrfs.nameHere(null))
   notes.push(...mentions.notes)
   if (mentions.isCut) notes.push([clause('row-too-many-mentions', { max: OTHER_ROWS_MAX })])
+}
+
+/** The addresses of refused rows, and, if lines could not be read, all that the listing mentions. */
+function* keptBySource(
+  source: SourcePlan,
+  mentions: Mentions,
+  defaultVrf: string,
+): Generator<null, KeptAddress[]> {
+  if (source.isComplete) return source.refusedAddresses
+  const finding = mentions.finish(defaultVrf)
+  // The named ranges are left out, because a later run could not remove them.
+  for (let next = finding.next(); ; next = finding.next()) {
+    if (next.done) return [...source.refusedAddresses, ...next.value]
+    yield null
+  }
 }

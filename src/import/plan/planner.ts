@@ -177,8 +177,12 @@ export class Planner {
           this.#holders.inNetwork(verdict, parsedRow.row, item, vrf, cidrFrom(item.network)),
         )
       }
-      case 'reserved-cidr':
-        return withPrerequisites(this.#prefixes.reservation(vrf, item))
+      case 'reserved-cidr': {
+        const verdict = this.#prefixes.reservation(vrf, item)
+        return withPrerequisites(
+          this.source?.addressSuccession?.place(vrf, item, verdict) ?? verdict,
+        )
+      }
       case 'zone':
         return [...prerequisites, ...this.#zones.plan(parsedRow, vrf, item)]
       default: {

@@ -1,5 +1,11 @@
 // Makes a plan whose verdicts are those of the ledger: it plans, has the steps rehearsed, and corrects the rows.
-import type { ImportCommand, Refusal, Surprise, Warning } from '../../ledger/index.js'
+import {
+  FOLLOW_VERSION,
+  type ImportCommand,
+  type Refusal,
+  type Surprise,
+  type Warning,
+} from '../../ledger/index.js'
 import { type Clause, clause, type Sentence } from '../clauses/clause.js'
 import type { Mentioned } from '../completeness/mentioned.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
@@ -47,7 +53,7 @@ export type RehearsedPlan = {
 export type Rehearsing<Result> = Generator<PlanNeed, Result, readonly Surprise[] | null>
 
 /** Each try but the first follows a refused network, and may meet another that takes its place. */
-const TRIES_MAX = 5
+const TRIES_MAX = 8
 const GRANTS_NAMED_MAX = 10
 
 /**
@@ -83,8 +89,9 @@ export function* rehearsedPlan(request: PlanRequest): Rehearsing<RehearsedPlan> 
     if (isStale) continue
     if (cutIds.length > 0) notes.push([clause('row-grants-end', { grants: grantList(cutIds) })])
     if (parts.warnedCount > 0) notes.push([clause('row-warned', { n: parts.warnedCount })])
-    // Import reservations would accumulate over the runs of a source.
-    const last = yield* planKept(request, parts, options.source ? [] : toKeep)
+    // Import reservations would accumulate over the runs of a source that cannot own them yet.
+    const mayKeep = options.source === undefined || version >= FOLLOW_VERSION
+    const last = yield* planKept(request, parts, mayKeep ? toKeep : [])
     for (const _ of parts.seal()) yield null
     return { parts, notes: [...notes, ...last.notes], kept: last.kept, siteNames }
   }
@@ -131,6 +138,8 @@ function* rehearse(
   if (parts.stepCount === 0) return false
   yield { type: 'begin', parts }
   let isStale = false
+  // A refused move has no effect on later steps, so the rehearsal goes on and finds all of them in one try.
+  let hasRefusedMoves = false
   for (let part = 0; part < (isStale ? parts.partsWithNetworks : parts.partsWithSteps); part++) {
     const surprises = yield { type: 'run', steps: parts.part(part).steps }
     if (surprises === null) break
@@ -151,14 +160,18 @@ function* rehearse(
         const reason = word(surprise)
         corrections.set(row, parts.correctionOfRefused(row, reason))
         const command = commands.get(row) as ImportCommand
-        if (refused?.add(command, surprise.facet, reason)) isStale = true
+        const isMove = command.type === 'source.move'
+        // The move may only have been refused for lack of a network that the next plan does without.
+        const isNews = !(isMove && isStale) && refused?.add(command, surprise.facet, reason)
+        if (isNews && isMove) hasRefusedMoves = true
+        else if (isNews) isStale = true
         if (toKeep.length < OTHER_ROWS_MAX)
           toKeep.push(...addressesOfRefused(command, () => shownRow(row)))
       }
     }
     if (!isStale) for (const _ of parts.correct(part, corrections)) yield null
   }
-  if (isStale) return true
+  if (isStale || hasRefusedMoves) return true
   const warnings = new Map<number, Clause[]>()
   for (const surprise of (yield { type: 'run', steps: null }) ?? [])
     if (surprise.result === 'warns')

@@ -60,7 +60,7 @@ export function withFirstStep(verdict: Verdict, command: ImportCommand, why: Cla
   }
 }
 
-function changeClause({ field, from, to }: FieldChange): Clause {
+export function changeClause({ field, from, to }: FieldChange): Clause {
   if (field === 'tags' && to === '') return clause('row-tag-removed', { tag: `${from}` })
   if (from === null) return uncoded(`${field}: ${to}`)
   return to === ''

@@ -2,7 +2,29 @@
 
 import type { Grant } from './access/entities.js'
 
+const predecessorKinds = [
+  'own-allocation',
+  'own-reservation',
+  'own-hold',
+  /** The former allocation of a host that the step has moved. */
+  'moved-host',
+  /** Likewise, if an earlier step had already ended that allocation. */
+  'replaced-host',
+  /** The step has created it, for addresses that it left. */
+  'placeholder',
+] as const
+/** What a step of a source has ended or left among the source's own entries. If it cannot return, the undo is refused. */
+export type Predecessor = {
+  readonly kind: (typeof predecessorKinds)[number]
+  readonly id: number
+}
+
+export function isPredecessor(taken: Taken): taken is Predecessor {
+  return predecessorKinds.some(kind => kind === taken.kind)
+}
+
 export type Taken =
+  | Predecessor
   /** A kept or discovered reservation that gave way, an imported lease that ended, or a run that became a range. */
   | { readonly kind: 'reservation' | 'lease' | 'run'; readonly id: number }
   /** The gateway of the network around a new one. */

@@ -15,6 +15,7 @@ import {
 import { lazy } from '../../lib/index.js'
 import type { Access } from '../access.js'
 import { allPages } from '../all-pages.js'
+import { EntityHistory } from './entity-history.js'
 
 type Settings = Pick<SourceTerms, 'name' | 'pruneAfterMs' | 'adopt' | 'force' | 'isComplete'>
 type Heir = { readonly id: number; readonly name: string; readonly listed: EntrySet }
@@ -35,6 +36,7 @@ export function termsOf(
   const heirs = lazy(() => heirsAmong([...sources().values()].filter(one => one.id !== id)))
   const ownerOf = ({ sourceId }: SourceMarks): Source | undefined =>
     sourceId === undefined ? undefined : sources().get(sourceId)
+  const history = new EntityHistory(reads)
   const terms: SourceTerms = {
     ...settings,
     id,
@@ -42,6 +44,8 @@ export function termsOf(
     nowMs: access.service.nowMs(),
     ownedEntries: () => (source === null ? [] : ownedEntries(access, source, excluded)),
     hasSource: stored => ownerOf(stored) !== undefined,
+    authorsOf: stored => history.authorsOf(stored),
+    formerNamesOf: vrfId => history.formerNamesOf(vrfId, source?.lastRunRevision ?? 0),
     ownerNameOf: ({ stored }) => ownerOf(stored)?.name ?? null,
     noteListed: entry => {
       if (version >= FOLLOW_VERSION && mayEdit(access, entry))

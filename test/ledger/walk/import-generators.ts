@@ -26,6 +26,7 @@ import {
   sourceRun,
   sourceStepGenerators,
 } from './sources/source-generators.js'
+import { successionGenerators } from './sources/succession-generators.js'
 import { hostname, zoneGenerators } from './zone-generators.js'
 
 const STEPS_PER_PART = 4
@@ -60,6 +61,7 @@ const stepGenerators: {
   readonly [Step in ImportCommand as Step['type']]: (draw: Draw) => DistributedFields<Step>
 } = {
   ...sourceStepGenerators,
+  ...successionGenerators,
   'tag.create': officeGenerators['tag.create'],
   'tag.update': officeGenerators['tag.update'],
   'custom-field.create': officeGenerators['custom-field.create'],

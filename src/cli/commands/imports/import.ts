@@ -106,7 +106,11 @@ export function importCommand(io: ProcessIo): Command {
       '--root <folder>',
       "also follow includes under this directory: a copy of the old server's file system, or / on that server",
     )
-    .option('--leases', "also import a DHCP server's current leases")
+    .option(
+      '--leases',
+      "import a DHCP server's current leases (default, except in most runs of a source)",
+    )
+    .option('--no-leases', "skip a DHCP server's leases")
     .addOption(
       new Option('--day-order <order>', 'how to read dates such as 5/4/2030').choices([
         'day-first',

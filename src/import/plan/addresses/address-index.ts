@@ -41,6 +41,12 @@ export class AddressIndex {
     return at < INDEXES ? at : null
   }
 
+  hasWithin(vrf: string, range: AddressRange & { readonly family: Family }): boolean {
+    const { family, first, last } = range
+    if (first === last) return this.find(vrf, { family, value: first }) !== null
+    return this.within(vrf, family, range).length > 0
+  }
+
   /** The indexed addresses in the range, in ascending order. */
   within(vrf: string, family: Family, { first, last }: AddressRange): bigint[] {
     const space = this.#spaceOf(vrf, family)

@@ -5,26 +5,20 @@
 import { isDeepStrictEqual } from 'node:util'
 import {
   type Address,
-  type AddressRange,
+  type Allocation,
   addressBits,
   type Cidr,
-  formatAddress,
   formatCidr,
   holdersOf,
   isDhcpLease,
-  isImportedLease,
-  networkRange,
   rangeContains,
   usableRange,
 } from '../../../ledger/index.js'
 import { IMPORTED_TAG } from '../../../lib/index.js'
-import { addressFrom } from '../../address-from.js'
-import { type Clause, clause, uncoded } from '../../clauses/clause.js'
-import { ROWS_MAX } from '../../limits.js'
+import { clause } from '../../clauses/clause.js'
 import type { PackedRows } from '../../packed-rows.js'
-import { tooLarge } from '../../refusal.js'
 import type { AddressItem, ItemRow, RangeItem, ReservationItem } from '../../rows.js'
-import { forFixedAddress, isScopeItem, leaseVerdict, rangeAround } from '../dhcp.js'
+import { forFixedAddress, leaseVerdict } from '../dhcp.js'
 import { asNewHost } from '../dhcp-hosts.js'
 import { plannedHost, withNameFieldNotes } from '../dns/name-field-notes.js'
 import { Merger } from '../merger.js'
@@ -54,7 +48,7 @@ import {
   type Verdict,
   withNote,
 } from '../verdict.js'
-import { AddressIndex, ascending } from './address-index.js'
+import { AddressIndex } from './address-index.js'
 import { verdictForDuplicate } from './duplicates.js'
 import type { DynamicAddresses } from './dynamic-addresses.js'
 import {
@@ -67,14 +61,12 @@ import {
 import type { HolderPlanner } from './holders.js'
 import { NamedRangePlanner } from './named-ranges.js'
 import { inUse, rangeText, takenAs } from './overlaps.js'
-import { nearlyFills, PlannedRanges, splitAroundHoles } from './ranges.js'
+import { RangeRows } from './range-rows.js'
 
 /** In this file, `wanted` is a parsed row that asks for something to be imported, and `at` is its index. */
 export class AddressPlanner {
   readonly #index = new AddressIndex()
-  readonly #ranges = new Map<string, PlannedRanges>()
-  /** The addresses cut out of ranges so far. Only ranges that overlap can have more than the file has rows. */
-  #holeCount = 0
+  readonly #rangeRows: RangeRows
   readonly #namedRanges: NamedRangePlanner
   /** By the index of its row, 1 for an address that the import allocates. */
   readonly #allocated: Uint8Array
@@ -94,6 +86,7 @@ export class AddressPlanner {
     this.state = prefixes.state
     this.networks = prefixes.networks
     this.#namedRanges = new NamedRangePlanner(this.networks, merger)
+    this.#rangeRows = new RangeRows(this, this.#index, this.#namedRanges)
   }
 
   /** Notes an address before any range is planned, so that a range leaves it out even if the range comes first. */
@@ -112,7 +105,7 @@ export class AddressPlanner {
 
   /** Whether one of the ranges planned so far has the IPv4 address. */
   isInRangeOfFile(vrf: string, value: bigint): boolean {
-    return (this.#ranges.get(`${vrf} 4`)?.rowAt({ first: value, last: value }) ?? null) !== null
+    return this.#rangeRows.has(vrf, { family: 4, value })
   }
 
   /** Yields its rows one by one, as a range may be cut into very many pieces. @throws FileRefused */
@@ -128,8 +121,11 @@ export class AddressPlanner {
       const verdict = this.#planSingle(at, wanted, vrf, item, first, network)
       if (verdict.result === 'add' && item.type === 'address' && !item.isHold)
         this.#allocated[at] = 1
-      yield plannedRow(wanted, verdict)
-    } else if (network !== null) yield* this.#planRange(wanted, vrf, item, network)
+      const compare = (stored: Allocation): Verdict =>
+        allocationVerdict(this.merger, { vrf, network: network?.cidr }, stored, item as AddressItem)
+      const succession = this.merger.source?.addressSuccession
+      yield plannedRow(wanted, succession?.place(vrf, item, verdict, compare) ?? verdict)
+    } else if (network !== null) yield* this.#rangeRows.plan(wanted, vrf, item, network)
   }
 
   /** Whether one of the rows planned so far allocates it. */
@@ -146,7 +142,7 @@ export class AddressPlanner {
       network !== null &&
       rangeContains(usableRange(network.cidr), range) &&
       this.networks.gatewayOf(network) !== value &&
-      (this.#ranges.get(`${vrf} ${family}`)?.rowAt(range) ?? null) === null &&
+      !this.#rangeRows.has(vrf, address) &&
       this.prefixes.blockAt(vrf, network.cidr, range) === null &&
       this.networks.holderAt(vrf, family, range, network) === undefined
     )
@@ -165,7 +161,7 @@ export class AddressPlanner {
     if (item.type !== 'address') return this.#planAddress(vrf, item, address, network)
     const range = { first: address.value, last: address.value }
     const verdict =
-      this.#planUsedScope(wanted.row, vrf, item, range, network) ??
+      this.#rangeRows.planUsedScope(wanted.row, vrf, item, range, network) ??
       this.#planAddress(vrf, item, address, network)
     // A lease that replaces another may have its holder.
     const there = item.holders && this.networks.holderAt(vrf, address.family, range, network)
@@ -173,30 +169,6 @@ export class AddressPlanner {
       isDeepStrictEqual(holdersOf(there.allocation), item.holders)
       ? verdict
       : this.holders.inNetwork(verdict, wanted.row, item, vrf, network?.cidr)
-  }
-
-  /** A DHCP scope that has leases or hosts in it, or had leases, is a named range. @returns null for any other row */
-  #planUsedScope(
-    row: number,
-    vrf: string,
-    item: AddressItem | RangeItem,
-    range: AddressRange,
-    network: EnclosingNetwork | null,
-  ): Verdict | null {
-    if (network === null || !isScopeItem(item)) return null
-    const [named] = 'known' in network ? this.state.ranges(network.known, range) : []
-    const holders = [...this.networks.holdersIn(vrf, network.cidr.family, range, network)]
-    const [holder] = holders
-    if (item.own && holder && hasEnds(holder, range)) return null
-    const [first, last] = 'ip' in item ? [item.ip, item.ip] : [item.first, item.last]
-    const asRange = { ...item, type: 'named-range', name: null, first, last } as const
-    if (named?.tags.includes(IMPORTED_TAG) && rangeContains(named, range))
-      return this.#namedRanges.existing(vrf, asRange, network, named)
-    const plan = () => this.#namedRanges.plan(row, vrf, asRange, network)
-    if (holder?.kind === 'allocation' && isImportedLease(holder.allocation)) return plan()
-    const mayBeRange = !holder && !named && !('known' in network && network.known.pool)
-    if (mayBeRange && this.#namedRanges.coversKept(vrf, asRange)) return plan()
-    return item.own || item.type === 'address' ? null : rangeAround(holders, range, plan)
   }
 
   #withoutNetwork(vrf: string, item: Item, first: Address): Verdict {
@@ -232,8 +204,8 @@ export class AddressPlanner {
     const site = { vrf, network: network?.cidr }
     if (item.type === 'reservation') return this.#planReservation(site, item, address, holder)
     if (holder === undefined || holder.kind === 'gateway') {
-      if (network === null) return this.#add(site, item, { outside: true })
-      return this.#add(site, withMask(item, network.cidr), atGateway ? { atGateway } : {})
+      if (network === null) return this.add(site, item, { outside: true })
+      return this.add(site, withMask(item, network.cidr), atGateway ? { atGateway } : {})
     }
     if (item.isHold)
       return overlapVerdict(this.merger, site, holder, { ...address, ...range }, item)
@@ -274,7 +246,7 @@ export class AddressPlanner {
     return withRequiredFields(this.state, withNameFieldNotes(this.state, added))
   }
 
-  #add(site: Site, item: AddressItem | RangeItem, where: Where = {}): Verdict {
+  add(site: Site, item: AddressItem | RangeItem, where: Where = {}): Verdict {
     const host = item.type === 'address' ? asNewHost(this.state, site, item) : null
     const marks = { ...where, ...this.prefixes.regionMark(site) }
     const step = claimStep(site.vrf, host?.item ?? item, marks)
@@ -286,99 +258,6 @@ export class AddressPlanner {
       item.type === 'address' ? () => plannedHost(this.state, site.vrf, item) : undefined
     const noted = withNameFieldNotes(this.state, added, hostOf)
     return withRequiredFields(this.state, withNote(noted, missingInside(item, 'row-no-nat')))
-  }
-
-  /** Splits the range around addresses that have their own rows. @returns one row per piece */
-  *#planRange(
-    wanted: ItemRow,
-    vrf: string,
-    item: RangeItem,
-    network: EnclosingNetwork,
-  ): Generator<PlannedRow> {
-    const { family, value } = addressFrom(item.first)
-    const range = { first: value, last: addressFrom(item.last).value }
-    const fault = this.#whyRangeDoesNotFit(vrf, range, network)
-    if (fault !== null) return yield plannedRow(wanted, refused(fault))
-    // An existing run may have the gateway inside it.
-    const holder = this.networks.holderAt(vrf, family, range, network)
-    if (holder?.kind === (item.isHold ? 'hold' : 'allocation') && hasEnds(holder, range)) {
-      const site = { vrf, network: network.cidr }
-      if (family === 4 && isScopeItem(item) && !item.own)
-        yield* this.dynamic.clear(wanted, vrf, range)
-      return yield plannedRow(
-        wanted,
-        overlapVerdict(this.merger, site, holder, { family, ...range }, item),
-      )
-    }
-    const pieces = splitAroundHoles(range, this.#holes(vrf, item, range, network))
-    if (pieces.length === 0)
-      yield plannedRow(
-        wanted,
-        unchangedVerdict(uncoded('all of its addresses have rows of their own')),
-      )
-    const isWhole =
-      pieces.length === 1 && pieces[0]?.first === value && pieces[0].last === range.last
-    const note = isWhole ? [] : [uncoded('without addresses that have rows of their own')]
-    // A table may have meant the addresses that can be used.
-    if (wanted.cells !== null && !isScopeItem(item) && nearlyFills(range, network.cidr))
-      note.push(clause('row-fills', { cidr: formatCidr(network.cidr) }))
-    for (const piece of pieces) {
-      const [first, last] = [formatAddress(family, piece.first), formatAddress(family, piece.last)]
-      const part = { ...item, first, last }
-      if (family === 4 && isScopeItem(item) && !item.own)
-        yield* this.dynamic.clear(wanted, vrf, piece)
-      const fields = { ...wanted, item: part, notes: [...wanted.notes, ...note] }
-      yield plannedRow(fields, this.#planRangePiece(wanted.row, vrf, part, piece, network))
-    }
-  }
-
-  /** @returns why the range does not fit in the network, or null if it does */
-  #whyRangeDoesNotFit(vrf: string, range: AddressRange, network: EnclosingNetwork): Clause | null {
-    const cidr = formatCidr(network.cidr)
-    if (!rangeContains(networkRange(network.cidr), range)) return clause('row-leaves', { cidr })
-    const blockRow = this.prefixes.blockAt(vrf, network.cidr, range)
-    if (blockRow !== null) return uncoded(`some of it is in the block of row ${blockRow}`)
-    const inside = this.networks.inside(vrf, network.cidr, range)
-    return inside === null ? null : clause('row-holds-network', { cidr: formatCidr(inside.cidr) })
-  }
-
-  /** The addresses that the range must leave out: those with their own rows, and the gateway. */
-  #holes(
-    vrf: string,
-    item: RangeItem,
-    range: AddressRange,
-    network: EnclosingNetwork,
-  ): readonly bigint[] {
-    const sorted = this.#index.within(vrf, network.cidr.family, range)
-    this.#holeCount += sorted.length
-    if (this.#holeCount > ROWS_MAX) throw tooLarge('has too many ranges that overlap')
-    const value = this.networks.gatewayOf(network)
-    if (value === null || (item.own && this.prefixes.gatewayMark(network, range).overGateway))
-      return sorted
-    return sorted.includes(value) ? sorted : [...sorted, value].sort(ascending)
-  }
-
-  #planRangePiece(
-    row: number,
-    vrf: string,
-    item: RangeItem,
-    range: AddressRange,
-    network: EnclosingNetwork,
-  ): Verdict {
-    const first = addressFrom(item.first)
-    const key = `${vrf} ${first.family}`
-    const ranges = this.#ranges.get(key) ?? new PlannedRanges()
-    this.#ranges.set(key, ranges)
-    const overlappingRow = ranges.take({ ...range, row })
-    if (overlappingRow !== null) return refused(clause('row-overlaps-row', { row: overlappingRow }))
-    const asScope = this.#planUsedScope(row, vrf, item, range, network)
-    if (asScope !== null) return asScope
-    const holder = this.networks.holderAt(vrf, first.family, range, network)
-    const site = { vrf, network: network.cidr }
-    const where = this.prefixes.gatewayMark(network, range)
-    return holder === undefined
-      ? this.holders.inNetwork(this.#add(site, item, where), row, item, vrf, network.cidr)
-      : overlapVerdict(this.merger, site, holder, { ...first, ...range }, item)
   }
 }
 

@@ -62,16 +62,21 @@ export function overlapVerdict(
       item,
     )
   }
-  if (holder.kind !== 'allocation')
-    return refused(
-      uncoded(`${formatAddress(range.family, holder.range.first)} in ${takenAs[holder.kind].text}`),
-    )
+  if (holder.kind !== 'allocation' || !hasEnds(holder, range))
+    return obstacleVerdict(holder, range.family)
   const { allocation } = holder
-  if (!hasEnds(holder, range)) return refused(uncoded(`${rangeText(allocation)} is already in it`))
   return (
     merger.repeated(entryFields.range, `claim ${allocation.id}`, item) ??
     allocationVerdict(merger, site, allocation, item)
   )
+}
+
+/** For a range or block in which `holder` lies. */
+export function obstacleVerdict(holder: Holder, family: Family): Verdict {
+  if (holder.kind === 'allocation')
+    return refused(uncoded(`${rangeText(holder.allocation)} is already in it`))
+  const ip = formatAddress(family, holder.range.first)
+  return refused(uncoded(`${ip} in ${takenAs[holder.kind].text}`))
 }
 
 export function allocationVerdict(
@@ -80,7 +85,16 @@ export function allocationVerdict(
   stored: Allocation,
   row: ClaimItem,
 ): Verdict {
-  const merger = anyMerger.forEntry({ kind: 'allocation', vrf: site.vrf, stored })
+  const { source } = anyMerger
+  const entry = { kind: 'allocation', vrf: site.vrf, stored } as const
+  const whyTaken = row.type === 'address' && source?.whyTaken(entry, row)
+  if (whyTaken) return refused(...whyTaken)
+  const verdict = editVerdict(anyMerger.forEntry(entry), site, stored, row)
+  if (row.type !== 'address' || !source?.owns(stored)) return verdict
+  return source.addressSuccession?.afterRename(verdict, stored, row) ?? verdict
+}
+
+function editVerdict(merger: Merger, site: Site, stored: Allocation, row: ClaimItem): Verdict {
   const [{ state }, { vrf }, isLease] = [merger, site, isDhcpLease(stored)]
   const isLeaseRow = row.tags.includes(IMPORTED_TAG)
   if (isLease && isLeaseRow && (row.mac ?? stored.details?.mac) !== stored.details?.mac)

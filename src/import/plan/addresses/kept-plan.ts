@@ -20,6 +20,7 @@ const STEPS_PER_RUN = 100
 const PER_NOTE = 10
 const NAMED_MAX = 100
 
+type RefusedRow = Pick<ShownRow, 'row' | 'sheet' | 'value' | 'cells'>
 export type KeptPlan = { readonly kept: readonly KeptAddress[]; readonly notes: Sentence[] }
 
 /** Adds the steps to `parts`. @param candidates may have an address twice */
@@ -65,18 +66,23 @@ export function* planKept(
 }
 
 /** The addresses that a refused step would have taken. */
-export function addressesOfRefused(
-  command: ImportCommand,
-  shown: () => Pick<ShownRow, 'row' | 'sheet' | 'value' | 'cells'>,
-): KeptAddress[] {
+export function addressesOfRefused(command: ImportCommand, shown: () => RefusedRow): KeptAddress[] {
+  if (command.type === 'source.replace') return addressesOfRefused(command.step, shown)
+  if (command.type === 'source.move') return addressesOfRow(command.vrf, shown())
   const isPlacing =
     command.type === 'allocation.create' ||
     command.type === 'reservation.add' ||
     command.type === 'range.create'
   const isOutside = 'outside' in command && command.outside
   if (!isPlacing || !command.vrf || 'isHold' in command || isOutside) return []
-  const { vrf } = command
-  const { row, sheet, value, cells } = shown()
+  return addressesOfRow(command.vrf, shown())
+}
+
+/** The address or range in the row's value. */
+export function addressesOfRow(
+  vrf: string,
+  { row, sheet, value, cells }: RefusedRow,
+): KeptAddress[] {
   const [first = null, last = first] = value.split('-').map(text => parseAddress(text))
   if (first === null || last === null) return []
   const text = excerptOf(cells?.filter(Boolean).join(' | ') || value)

@@ -117,10 +117,17 @@ export function cloudNameOf({ cidr, cloud }: NetworkItem): string {
   return id === undefined ? cidr : `${cidr} (${excerptOf(id)})`
 }
 
+const SOURCE_REASON_PREFIX = 'In use by the cloud network '
+
+/** Whether a source has made the reservation for a free part of a refused VPC. */
+export function isReservedForCloud(reason: string | null): boolean {
+  return reason?.startsWith(SOURCE_REASON_PREFIX) ?? false
+}
+
 function reservationOf(network: NetworkItem, part: Cidr): ReservedCidrItem {
   const description =
     network.cloudVrf === undefined
-      ? `In use by the cloud network ${cloudNameOf(network)}`
+      ? `${SOURCE_REASON_PREFIX}${cloudNameOf(network)}`
       : `${REASON_PREFIX}${network.vrf}`
   return { type: 'reserved-cidr', vrf: null, cidr: formatCidr(part), description }
 }

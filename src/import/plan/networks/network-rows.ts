@@ -25,6 +25,7 @@ import { entryFields } from '../entry-fields.js'
 import { type Merger, repeatVerdict } from '../merger.js'
 import type { NumberPlan } from '../numbers.js'
 import { withRequiredFields } from '../required-fields.js'
+import { inheriting } from '../sources/succession/network-pairs.js'
 import { networkStep } from '../steps.js'
 import type { PlannedRow, PlanningState } from '../types.js'
 import {
@@ -90,9 +91,23 @@ export class NetworkRows {
   }
 
   #planFirst(vrf: string, item: NetworkItem, row: number): Verdict {
-    const { cidr: text, description, vlanId, location, tags, customFields } = item
-    const known = this.state.network(vrf, text)
+    const known = this.state.network(vrf, item.cidr)
     if (known !== null) return this.update(vrf, known, item)
+    const succession = this.merger.source?.networkSuccession
+    const predecessor = succession?.predecessorOf(vrf, item.cidr)
+    if (!succession || !predecessor) return this.#planNew(vrf, item, row)
+    const { stored, isResized } = predecessor
+    const added = this.#planNew(vrf, inheriting(item, stored), row)
+    const made = this.networks.findPlanned(vrf, item.cidr)
+    if (made === null) return added
+    if (!isResized)
+      return withNote(added, clause('row-inherits-from', { cidr: formatCidr(stored) }))
+    const edited = this.update(vrf, { ...stored, ...cidrFrom(item.cidr) }, item)
+    return succession.resizing(stored, made, edited)
+  }
+
+  #planNew(vrf: string, item: NetworkItem, row: number): Verdict {
+    const { cidr: text, description, vlanId, location, tags, customFields } = item
     const usable = item.allUsable && { allUsable: true }
     const cidr = { ...cidrFrom(text), ...usable }
     if (isAllocatedAsBlock(this.state, vrf, cidr))

@@ -3,6 +3,7 @@
 import {
   type Address,
   type AddressRange,
+  type Allocation,
   addressBits,
   type Cidr,
   type Family,
@@ -55,6 +56,10 @@ export class NetworkPlanner {
   /** The ids of the reservations and networks that a source's run removes. */
   readonly cancelled = new Set<number>()
   readonly deleted = new Set<number>()
+  /** Those of `deleted` that continue in another size. Their successors are planned as new networks. */
+  readonly resized = new Set<number>()
+  /** Whether a source's run may end the hold, because an earlier run has caused it. */
+  yieldsHold: (held: Allocation) => boolean = () => false
 
   /** @param state what exists before the import */
   constructor(
@@ -135,7 +140,8 @@ export class NetworkPlanner {
   /** Whether the address lies in a subnet of `outer` that is deleted only after the networks have been made. */
   liesInDeletedSubnet(vrf: string, outer: Cidr, address: Address): boolean {
     const known = this.deleted.size === 0 ? null : this.state.networkAt(vrf, address)
-    return known !== null && this.deleted.has(known.id) && known.prefixLength > outer.prefixLength
+    if (known === null || this.resized.has(known.id)) return false
+    return this.deleted.has(known.id) && known.prefixLength > outer.prefixLength
   }
 
   /** The most specific existing network that contains the address and is not deleted. */
@@ -205,11 +211,12 @@ export class NetworkPlanner {
   #ends(holder: Holder, from: Network, to: EnclosingNetwork | null): boolean {
     if (holder.kind === 'allocation') return this.released.has(holder.allocation.id)
     if (holder.kind === 'gateway') return this.deleted.has(from.id)
-    if (holder.kind === 'hold') return false
+    if (holder.kind === 'hold') return this.yieldsHold(holder.range)
     const { id, isCloud = false } = holder.reservation
     // A cloud's own addresses end with their network, unless a new subnet has adopted them before.
     const isAdopted = to !== null && to.cidr.prefixLength > from.prefixLength
-    return this.cancelled.has(id) || (isCloud && this.deleted.has(from.id) && !isAdopted)
+    const losesNetwork = this.deleted.has(from.id) && !this.resized.has(from.id)
+    return this.cancelled.has(id) || (isCloud && losesNetwork && !isAdopted)
   }
 }
 

@@ -6,6 +6,7 @@ export type ListingFault =
   | 'listing-paginated'
   | 'listing-other-format'
   | 'listing-other-account'
+  | 'listing-vrf-renamed'
   | 'listing-matches-nothing'
   | 'listing-lacks-too-much'
 

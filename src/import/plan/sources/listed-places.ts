@@ -1,5 +1,5 @@
-// The networks and addresses that a listing names. Entries are matched by their place alone, and before any row is
-// planned, so that a row which is later refused or left out still keeps its entry from becoming missing.
+// The networks and addresses that a listing names. Entries are matched before any row is planned, so that a row which
+// is later refused or left out still keeps its entry from becoming missing.
 import {
   type Address,
   type AddressRange,
@@ -10,22 +10,37 @@ import {
   gatewayOf,
   isImportedScope,
   isSingleAddress,
+  networkRange,
   rangeContains,
+  type Span,
 } from '../../../ledger/index.js'
-import { firstAtOrAfter } from '../../../lib/index.js'
+import { IMPORTED_TAG } from '../../../lib/index.js'
 import { addressFrom } from '../../address-from.js'
 import { isClause } from '../../clauses/clause.js'
 import { addressesIn } from '../../completeness/address-finder.js'
 import type { PackedRows } from '../../packed-rows.js'
-import type { Item, NetworkItem, SkippedRow } from '../../rows.js'
-import { AddressIndex, ascending } from '../addresses/address-index.js'
+import type { AddressItem, Item, NetworkItem, SkippedRow } from '../../rows.js'
+import { AddressIndex } from '../addresses/address-index.js'
 import { FileNetworks } from '../networks/file-networks.js'
 import { firstAddressOf, networkFor, type PlacedItem } from '../networks/implied-networks.js'
 import { cidrFrom, type NetworkPlanner } from '../networks/networks.js'
 import type { VrfPlanner } from '../networks/vrfs.js'
+import { SpanIndex } from './span-index.js'
+import { type HostIdentity, likenessOf, nameKey } from './succession/host-identity.js'
+import type { HostRow } from './succession/host-pairs.js'
+import { cloudIdOf } from './succession/network-pairs.js'
 import type { SourceEntry } from './types.js'
 
+export type ListedNetwork = {
+  readonly cidr: Cidr
+  readonly text: string
+  readonly gateway: string | null
+  readonly cloudId: string | null
+}
+
 export class ListedPlaces {
+  hasHolds = false
+  readonly vrfNames = new Set<string>()
   /** Whether a row names a VRF that is ambiguous, so that its place is unknown. */
   hasUnplacedRows = false
   /** Those that have a row, or that an address implies. */
@@ -41,22 +56,36 @@ export class ListedPlaces {
   /** A router that does not become its network's gateway is allocated, although it has no row. */
   readonly #routers = new AddressIndex()
   readonly #exactRanges = new Set<string>()
-  /** By family and VRF, in the order of their first addresses, and without those that lie inside another. */
-  readonly #ranges = new Map<string, AddressRange[]>()
+  readonly #ranges = new SpanIndex<AddressRange>()
+  readonly #reservedSpans = new SpanIndex<true>()
+  /** All rows of networks, including those that are refused. */
+  readonly #networkSpans = new SpanIndex<ListedNetwork>()
+  /** By the index of a host's row. Arrays of texts need less memory than an object for each row. */
+  readonly #hostnames: (string | null)[] = []
+  readonly #macs: (string | null)[] = []
+  /** By its index, 1 for a row whose host the source already has at that address. */
+  readonly #settled: Uint8Array
+  #hasRowsWithoutPlace = false
   /** The addresses and CIDRs of the rows that the reader left out. Their VRF is unknown. */
   readonly #leftOut = new Set<string>()
 
   constructor(
     private readonly networks: NetworkPlanner,
     private readonly vrfs: VrfPlanner,
-  ) {}
+    private readonly rows: PackedRows,
+  ) {
+    this.#settled = new Uint8Array(rows.roughCount)
+  }
 
-  *read(rows: PackedRows): Generator<null> {
+  *read(): Generator<null> {
+    const { rows } = this
     for (const [, row] of rows.ofType('network')) {
-      const { vrf: name, cidr } = row.item as NetworkItem
+      const { vrf: name, cidr: text, gateway, customFields } = row.item as NetworkItem
       const vrf = this.vrfs.nameHere(name)
-      if (this.networks.refused.whyNotMade(vrf, cidr) === null)
-        this.#networkRows.add(vrf, cidrFrom(cidr))
+      const cidr = cidrFrom(text)
+      const cloudId = cloudIdOf(customFields)
+      this.#networkSpans.add(vrf, spanOfCidr(cidr), { cidr, text, gateway, cloudId })
+      if (this.networks.refused.whyNotMade(vrf, text) === null) this.#networkRows.add(vrf, cidr)
       yield null
     }
     for (const [at, row] of rows.all()) {
@@ -64,7 +93,6 @@ export class ListedPlaces {
       else this.#addSkipped(row)
       yield null
     }
-    for (const [key, ranges] of this.#ranges) this.#ranges.set(key, outermost(ranges))
   }
 
   has({ kind, vrf, stored }: SourceEntry): boolean {
@@ -75,6 +103,70 @@ export class ListedPlaces {
     return isSingleAddress(stored) && this.#reserved.find(vrf, address) !== null
   }
 
+  /** Whether the listing has the same thing as the entry at its place, so that it neither moves nor gives way. */
+  settle(entry: SourceEntry): boolean {
+    if (entry.kind !== 'allocation' || entry.stored.kind === 'block') return this.has(entry)
+    const { vrf, stored } = entry
+    const { family, first, last } = stored
+    const address = { family, value: first }
+    const at = first === last ? this.#hosts.find(vrf, address) : null
+    if (at === null) {
+      if (first === last && this.#hasHost(vrf, address)) return this.#hasOnlyRouter(vrf, address)
+      return (
+        this.#exactRanges.has(`${family} ${first}-${last} ${vrf}`) && !this.#hasHole(vrf, stored)
+      )
+    }
+    const isSettled = likenessOf(stored, this.#identityAt(at)) === 'same'
+    if (isSettled) this.#settled[at] = 1
+    return isSettled
+  }
+
+  hostAt(vrf: string, address: Address): HostIdentity | null {
+    const at = this.#hosts.find(vrf, address)
+    return at === null ? null : this.#identityAt(at)
+  }
+
+  /** The rows to which a host may have moved. Call it after `settle`. */
+  *unsettledHostRows(): Generator<null, HostRow[]> {
+    const found: HostRow[] = []
+    for (const [at, row] of this.rows.ofType('address')) {
+      yield null
+      const { vrf: name, ip, hostname, mac, tags, isHold } = row.item as AddressItem
+      const isCandidate = (hostname ?? mac) !== null && !isHold && !tags.includes(IMPORTED_TAG)
+      if (!isCandidate || this.#settled[at] === 1) continue
+      const vrf = this.vrfs.nameHere(name)
+      const address = addressFrom(ip)
+      if (this.#hosts.find(vrf, address) === at) found.push({ vrf, address, hostname, mac })
+    }
+    return found
+  }
+
+  /** Whether a host, a router, a range or a reservation of the listing has an address in the span. */
+  covers(vrf: string, span: Span): boolean {
+    return (
+      this.#hasHole(vrf, span) ||
+      this.#routers.hasWithin(vrf, span) ||
+      this.#ranges.overlapping(vrf, span).length > 0 ||
+      this.#reservedSpans.overlapping(vrf, span).length > 0
+    )
+  }
+
+  /** The rows of the networks around and inside the CIDR, each before those inside it. */
+  networksAt(vrf: string, cidr: Cidr): ListedNetwork[] {
+    return this.#networkSpans.overlapping(vrf, spanOfCidr(cidr))
+  }
+
+  /** The indexes of the rows that have no address, by the `nameKey` of each of their cells. */
+  *rowsWithoutPlace(): Generator<null, Map<string, number>> {
+    const found = new Map<string, number>()
+    for (const [at, row] of this.#hasRowsWithoutPlace ? this.rows.all() : []) {
+      yield null
+      if ('item' in row || !lacksPlace(row)) continue
+      for (const cell of row.cells ?? []) if (cell.trim() !== '') found.set(nameKey(cell), at)
+    }
+    return found
+  }
+
   /** Whether a row that the reader left out may be about the entry. */
   mayBeLeftOut({ kind, stored }: SourceEntry): boolean {
     if (this.#leftOut.size === 0) return false
@@ -82,7 +174,23 @@ export class ListedPlaces {
     return this.#leftOut.has(kind === 'network' ? formatCidr(stored) : ip)
   }
 
-  #addSkipped({ value, reason }: SkippedRow): void {
+  #identityAt(at: number): HostIdentity {
+    return { hostname: this.#hostnames[at] ?? null, mac: this.#macs[at] ?? null }
+  }
+
+  /** Whether an address in the span has a row of its own. */
+  #hasHole(vrf: string, span: Span): boolean {
+    return this.#hosts.hasWithin(vrf, span) || this.#reserved.hasWithin(vrf, span)
+  }
+
+  /** A router that is not its network's gateway gives way to a row that reserves its address. */
+  #hasOnlyRouter(vrf: string, address: Address): boolean {
+    return this.#reserved.find(vrf, address) === null || this.#isGateway(vrf, address)
+  }
+
+  #addSkipped(row: SkippedRow): void {
+    const { value, reason } = row
+    this.#hasRowsWithoutPlace ||= lacksPlace(row)
     // Such a row says that its address is no longer in use.
     if (reason.some(one => isClause(one, 'row-free') || isClause(one, 'row-only-address'))) return
     for (const { ip, prefixLength } of addressesIn(value)) {
@@ -94,6 +202,7 @@ export class ListedPlaces {
   #addItem(at: number, item: Item): void {
     if (!('vrf' in item) || item.type === 'zone') return
     const vrf = this.vrfs.nameHere(item.vrf)
+    this.vrfNames.add(vrf)
     this.hasUnplacedRows ||= this.vrfs.faults.has(vrf)
     if ('gateway' in item && item.gateway) this.#routers.add(vrf, addressFrom(item.gateway), at)
     if ('network' in item) this.#networks.add(keyOf(vrf, cidrFrom(item.network)))
@@ -106,6 +215,7 @@ export class ListedPlaces {
         return
       case 'reserved-cidr':
         this.#reservedCidrs.add(keyOf(vrf, cidrFrom(item.cidr)))
+        this.#reservedSpans.add(vrf, spanOfCidr(cidrFrom(item.cidr)), true)
         return
       case 'ip-pool':
       case 'region':
@@ -117,14 +227,17 @@ export class ListedPlaces {
 
   #addPlaced(at: number, vrf: string, item: PlacedItem): void {
     const first = firstAddressOf(item)
-    if (item.type === 'address') this.#hosts.add(vrf, first, at)
+    this.hasHolds ||= 'isHold' in item
+    if (item.type === 'address' && this.#hosts.add(vrf, first, at) === at) {
+      this.#hostnames[at] = item.hostname
+      this.#macs[at] = item.mac
+    }
     if (item.type === 'reservation') this.#reserved.add(vrf, first, at)
     const { cidr, isGuess } = networkFor(item, first)
     if (item.type === 'range') {
-      const key = `${first.family} ${vrf}`
       const range = { first: first.value, last: addressFrom(item.last).value }
       this.#exactRanges.add(`${first.family} ${range.first}-${range.last} ${vrf}`)
-      if (!this.#ranges.get(key)?.push(range)) this.#ranges.set(key, [range])
+      this.#ranges.add(vrf, { family: first.family, ...range }, range)
     }
     const key = keyOf(vrf, cidr)
     if (this.#networks.has(key) || (isGuess && this.#needlessGuesses.has(key))) return
@@ -143,9 +256,9 @@ export class ListedPlaces {
     const address = { family, value: first }
     if (first === last && this.#hasHost(vrf, address)) return true
     if (this.#exactRanges.has(`${family} ${first}-${last} ${vrf}`)) return true
-    const ranges = this.#ranges.get(`${family} ${vrf}`) ?? []
-    const range = ranges[firstAtOrAfter(ranges, first + 1n, one => one.first) - 1]
-    return range !== undefined && rangeContains(range, stored) && this.#isPiece(vrf, stored, range)
+    return this.#ranges
+      .overlapping(vrf, stored)
+      .some(range => rangeContains(range, stored) && this.#isPiece(vrf, stored, range))
   }
 
   #hasHost(vrf: string, address: Address): boolean {
@@ -178,9 +291,10 @@ function keyOf(vrf: string, { family, first, prefixLength }: Cidr): string {
   return `${family} ${first}/${prefixLength} ${vrf}`
 }
 
-function outermost(ranges: AddressRange[]): AddressRange[] {
-  ranges.sort((one, other) => ascending(one.first, other.first) || ascending(other.last, one.last))
-  const outer: AddressRange[] = []
-  for (const range of ranges) if (range.last > (outer.at(-1)?.last ?? -1n)) outer.push(range)
-  return outer
+function spanOfCidr(cidr: Cidr): Span {
+  return { family: cidr.family, ...networkRange(cidr) }
+}
+
+function lacksPlace({ result, value }: SkippedRow): boolean {
+  return result === 'left-out' && value === ''
 }

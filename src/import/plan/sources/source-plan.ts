@@ -1,88 +1,131 @@
 // The part of a plan that only a source's run has: which entries the source may change, which are missing, and which
 // it removes.
 import {
+  type Allocation,
   type Cidr,
   cidrContains,
-  claimText,
+  FOLLOW_VERSION,
   formatAddress,
   formatCidr,
   holdersOf,
   type ImportCommand,
   isDhcpLease,
-  isSingleAddress,
   type Reservation,
+  type Span,
 } from '../../../ledger/index.js'
-import { timestamp } from '../../../lib/index.js'
-import { type Clause, clause, isClause, type Sentence } from '../../clauses/clause.js'
+import { type Clause, clause, type Sentence } from '../../clauses/clause.js'
+import { OTHER_ROWS_MAX } from '../../limits.js'
 import type { PackedRows } from '../../packed-rows.js'
-import type { RowType } from '../../rows.js'
-import type { NetworkPlanner } from '../networks/networks.js'
+import type { AddressItem, RangeItem, RowType } from '../../rows.js'
+import { addressesOfRow } from '../addresses/kept-plan.js'
+import type { KeptAddress } from '../addresses/mentions.js'
+import { isReservedForCloud } from '../networks/cloud-networks.js'
+import { cidrFrom, type NetworkPlanner } from '../networks/networks.js'
 import type { VrfPlanner } from '../networks/vrfs.js'
-import type { PlannedRow, Step } from '../types.js'
-import { type Verdict, withFirstStep } from '../verdict.js'
+import type { PlannedRow } from '../types.js'
+import { refused, type Verdict, withFirstStep } from '../verdict.js'
+import { entryName, rowOf, shownAs, spanOfEntry, stepOn } from './entry-rows.js'
 import { type Matches, requireEnoughMatches } from './guards.js'
 import { ListedPlaces } from './listed-places.js'
+import { requireNoRenamedVrf } from './renamed-vrfs.js'
+import { AddressSuccession } from './succession/address-succession.js'
+import { nameKey } from './succession/host-identity.js'
+import { NetworkSuccession } from './succession/network-succession.js'
 import type { SourceEntry, SourceTerms } from './types.js'
+import { UnlistedEntries } from './unlisted-entries.js'
 import type { VpcPlacement } from './vpc-placement.js'
 
 /** What an entry's row will say, and the step that comes with that. */
 type Mark = { readonly entry: SourceEntry; readonly command: ImportCommand; readonly why: Clause }
+/** How an entry counts for the guards. `stays`: it is not listed, but does not become missing either. */
+type Fate = 'listed' | 'stays' | 'missing'
 
 export class SourcePlan {
+  /** Both are null until every node can run their steps. An entry is then known only by its place. */
+  readonly addressSuccession: AddressSuccession | null = null
+  readonly networkSuccession: NetworkSuccession | null = null
+  /** They may be in use, so those that are free get import reservations. */
+  readonly refusedAddresses: KeptAddress[] = []
   readonly #listed: ListedPlaces
+  readonly #unlisted: UnlistedEntries
   /** By `keyOf`, the marks that no row has taken yet. */
   readonly #marks = new Map<string, Mark>()
-  /** The rows of the entries that are missing or are removed. */
-  readonly #unlisted: { readonly entry: SourceEntry; readonly verdict: Verdict }[] = []
-  #isComplete: boolean
+  /** The entries that go to other sources. */
+  readonly #handedOver = new Set<string>()
+  /** By the index of a row without an address, the entry that it names. */
+  readonly #namedEntries = new Map<number, SourceEntry>()
+  #rowsWithoutPlace: ReadonlyMap<string, number> = new Map()
 
   /** @param fileRows as they were read, before any VPC was refused */
   constructor(
     private readonly terms: SourceTerms,
-    private readonly fileRows: PackedRows,
+    fileRows: PackedRows,
     readonly vpcs: VpcPlacement,
     private readonly networks: NetworkPlanner,
     vrfs: VrfPlanner,
   ) {
-    this.#listed = new ListedPlaces(networks, vrfs)
-    this.#isComplete = terms.isComplete
+    this.#listed = new ListedPlaces(networks, vrfs, fileRows)
+    this.#unlisted = new UnlistedEntries(terms, networks, this.#listed, vpcs)
+    if (terms.version < FOLLOW_VERSION) return
+    this.addressSuccession = new AddressSuccession(terms, networks, this.#listed)
+    this.networkSuccession = new NetworkSuccession(networks, this.#listed)
+    networks.yieldsHold = held => held.sourceId === terms.id && !this.#listed.hasHolds
+  }
+
+  get isComplete(): boolean {
+    return this.#unlisted.isComplete
   }
 
   /** Call it before any network is planned, because the rows are planned without what is removed. @throws ListingRefused */
   *match(): Generator<null> {
-    yield* this.#listed.read(this.fileRows)
-    this.#isComplete &&= !this.#listed.hasUnplacedRows
+    yield* this.#listed.read()
     const matches: Matches = { owned: 0, listed: 0, newlyMissing: 0 }
-    /** By the id of each of the source's networks, whether it is listed. */
+    /** By the id of each of the source's networks, whether it remains. */
     const ownNetworks = new Map<number | null, boolean>()
+    // A cloud's own addresses are a part of their subnet. They are neither counted nor reported apart from it.
+    const isPart = ({ kind, stored }: SourceEntry): boolean =>
+      kind === 'reservation' && stored.isCloud === true && ownNetworks.has(stored.networkId)
+    const unsettled: SourceEntry[] = []
     for (const entry of this.terms.ownedEntries()) {
       yield null
       if (entry === null) continue
-      const { kind, stored } = entry
-      if (kind === 'reservation' && this.#givesWayToVpc(stored)) {
-        this.#remove(entry, clause('row-vpc-fits'))
-        continue
+      if (entry.kind === 'network') ownNetworks.set(entry.stored.id, true)
+      if (entry.kind === 'reservation' && entry.stored.isKept) this.#planKept(entry)
+      else if (entry.kind === 'reservation' && this.#givesWayToVpc(entry.stored))
+        this.#unlisted.remove(entry, clause('row-vpc-fits'))
+      else if (!this.#isSettled(entry)) unsettled.push(entry)
+      else {
+        this.#clearMark(entry)
+        if (!isPart(entry)) count(matches, 'listed')
       }
-      const isListed = this.#listed.has(entry) || this.#protectsRefusedVpc(entry)
-      const stays = isListed || this.#listed.mayBeLeftOut(entry)
-      if (kind === 'network') ownNetworks.set(stored.id, stays)
-      if (isListed) this.#clearMark(entry)
-      // A cloud's own addresses are a part of their subnet. They are neither counted nor reported apart from it.
-      const isPart = kind === 'reservation' && stored.isCloud && ownNetworks.has(stored.networkId)
-      if (isPart && (stays || !ownNetworks.get(stored.networkId))) continue
-      matches.owned++
-      if (isListed) matches.listed++
-      if (stays) continue
-      if (this.#isComplete && stored.missingSinceMs === undefined) matches.newlyMissing++
-      this.#planUnlisted(entry)
+    }
+    requireNoRenamedVrf(this.terms, this.networks.state, unsettled, this.#listed.vrfNames)
+    yield* this.#pair(unsettled)
+    /** The free parts of a refused VPC have one reason, and count as one entry. */
+    const reasons = new Set<string | null>()
+    for (const entry of unsettled) {
+      yield null
+      const { kind, stored } = entry
+      const endsWithNetwork = kind === 'reservation' && !ownNetworks.get(stored.networkId)
+      if (isPart(entry) && (endsWithNetwork || this.#listed.mayBeLeftOut(entry))) continue
+      const fate = this.#decide(entry)
+      if (kind === 'network') ownNetworks.set(stored.id, fate !== 'missing')
+      const isFreePart = kind === 'reservation' && isReservedForCloud(stored.reason)
+      if (isFreePart && reasons.has(stored.reason)) continue
+      if (isFreePart) reasons.add(stored.reason)
+      const isNews = this.#unlisted.isComplete && stored.missingSinceMs === undefined
+      count(matches, fate === 'missing' && !isNews ? 'stays' : fate)
     }
     if (!this.terms.force) requireEnoughMatches(this.terms.name, matches)
   }
 
   /** Whether a row may change the entry. With `adopt`, this plans the adoption of an entry that the source can take. */
   claim(entry: SourceEntry): boolean {
-    if (this.owns(entry.stored)) return true
-    if (!this.terms.adopt || !this.#mayAdopt(entry)) return false
+    if (this.owns(entry.stored)) return !this.#handedOver.has(keyOfEntry(entry))
+    if (!this.terms.adopt || !this.#mayAdopt(entry)) {
+      this.terms.noteListed(entry)
+      return false
+    }
     const command = stepOn('source.adopt', entry)
     this.#marks.set(keyOfEntry(entry), { entry, command, why: clause('row-adopted') })
     return true
@@ -92,9 +135,34 @@ export class SourcePlan {
     return sourceId === this.terms.id
   }
 
+  /** Why the row of a host cannot have the address of this allocation; null if it may be compared with it. */
+  whyTaken(entry: SourceEntry & { kind: 'allocation' }, item: AddressItem): Sentence | null {
+    const isHandedOver = this.#handedOver.size > 0 && this.#handedOver.has(keyOfEntry(entry))
+    const isOwned = this.owns(entry.stored) && !isHandedOver
+    const mayAdopt = !isOwned && this.terms.adopt && this.#mayAdopt(entry)
+    const why = this.addressSuccession?.whyTaken(entry, item, { isOwned, mayAdopt })
+    if (!why) return null
+    const source = this.owns(entry.stored) ? null : this.terms.ownerNameOf(entry)
+    return source === null ? [why] : [why, clause('row-of-source', { source })]
+  }
+
+  /** The source's allocation that already is this piece of a range. */
+  keepPiece(vrf: string, piece: Span, item: RangeItem): Allocation | null {
+    const entry = this.addressSuccession?.pieceAt(vrf, piece, item) ?? null
+    if (entry !== null) this.#clearMark(entry)
+    return entry?.stored ?? null
+  }
+
+  /** For a row that the reader has left out. @returns null if that is harmless */
+  verdictOfSkipped(at: number): Verdict | null {
+    const entry = this.#namedEntries.get(at)
+    return entry ? refused(clause('row-names-entry', { entry: entryName(entry) })) : null
+  }
+
   /** Passes on planned rows, and adds to each the mark of its entry. */
   *withMarks(vrf: string, planned: Iterable<PlannedRow>): Generator<PlannedRow> {
     for (const row of planned) {
+      if (row.result === 'refused') this.#protectRefused(vrf, row)
       const mayHaveMark = this.#marks.size > 0 && row.result !== 'refused' && row.result !== 'add'
       const key = mayHaveMark ? keyOf(row.type, vrf, row.value) : ''
       const mark = this.#marks.get(key)
@@ -107,12 +175,100 @@ export class SourcePlan {
   *finish(): Generator<PlannedRow, Clause[]> {
     for (const { entry, command, why } of this.#marks.values())
       yield rowOf(entry, { result: 'change', reason: [why], step: { phase: 'source', command } })
-    // A network can be deleted only after those inside it.
-    const depthOf = ({ kind, stored }: SourceEntry) =>
-      kind === 'network' ? stored.prefixLength : 129
-    this.#unlisted.sort((one, other) => depthOf(other.entry) - depthOf(one.entry))
-    for (const { entry, verdict } of this.#unlisted) yield rowOf(entry, verdict)
-    return this.#isComplete ? [] : [clause('row-listing-incomplete')]
+    this.networkSuccession?.finish()
+    for (const rest of this.addressSuccession?.finish() ?? []) {
+      const { family, first, last } = rest.stored
+      const ends = { first: formatAddress(family, first), last: formatAddress(family, last) }
+      yield this.#unlisted.restRow(rest, { type: 'source.remove-rest', vrf: rest.vrf, ...ends })
+    }
+    yield* this.#unlisted.rows(entry =>
+      Boolean(this.addressSuccession?.hasMoveFrom(entry.vrf, spanOfEntry(entry))),
+    )
+    return this.#unlisted.isComplete ? [] : [clause('row-listing-incomplete')]
+  }
+
+  #protectRefused(vrf: string, row: PlannedRow): void {
+    if (row.type === 'network') this.#unlisted.keepAround(vrf, cidrFrom(row.value))
+    const takesAddresses = ['address', 'range', 'reservation'].includes(row.type)
+    if (takesAddresses && this.refusedAddresses.length < OTHER_ROWS_MAX)
+      this.refusedAddresses.push(...addressesOfRow(vrf, row))
+  }
+
+  /** An import reservation stands for a refused row. It gives way to that row by itself, and otherwise ends with it. */
+  #planKept(entry: SourceEntry): void {
+    const isNeeded = !this.isComplete || this.#listed.covers(entry.vrf, spanOfEntry(entry))
+    if (!isNeeded) this.#unlisted.remove(entry, clause('row-no-longer-refused'))
+  }
+
+  #isSettled(entry: SourceEntry): boolean {
+    const isListed = this.addressSuccession ? this.#listed.settle(entry) : this.#listed.has(entry)
+    return isListed || this.#protectsRefusedVpc(entry)
+  }
+
+  *#pair(unsettled: readonly SourceEntry[]): Generator<null> {
+    if (unsettled.length === 0) return
+    this.#rowsWithoutPlace = yield* this.#listed.rowsWithoutPlace()
+    const isDue = (entry: SourceEntry): boolean => this.#unlisted.isDue(entry)
+    const free: SourceEntry[] = []
+    for (const entry of unsettled) {
+      if (!this.#listed.mayBeLeftOut(entry) && this.terms.heirOf(entry) === null) free.push(entry)
+      yield null
+    }
+    if (this.networkSuccession) yield* this.networkSuccession.pair(free, isDue)
+    if (this.addressSuccession) yield* this.addressSuccession.pair(free, isDue)
+  }
+
+  /** Plans an entry that the listing does not plainly have at its place. */
+  #decide(entry: SourceEntry): Fate {
+    const { kind, vrf, stored } = entry
+    const succession = this.addressSuccession
+    if (kind === 'network' && this.networks.resized.has(stored.id)) {
+      this.#clearMark(entry)
+      return 'listed'
+    }
+    const isCovered = kind !== 'network' && this.#listed.covers(vrf, spanOfEntry(entry))
+    // The listing of another site may have the same host names, so a host that leaves an address counts as missing.
+    if (succession?.isMoving(entry)) return isCovered ? 'listed' : 'missing'
+    if (succession?.isPinned(entry)) return isCovered ? 'listed' : 'stays'
+    const namedAt = this.#rowNaming(entry)
+    if (namedAt !== undefined) {
+      this.#namedEntries.set(namedAt, entry)
+      succession?.pin(entry)
+      return 'stays'
+    }
+    const isHost = kind === 'allocation' && stored.kind === 'address'
+    if (succession && isHost && !succession.isReplaced(entry)) {
+      this.#clearMark(entry)
+      return 'listed'
+    }
+    if (!isCovered && this.#listed.mayBeLeftOut(entry)) return 'stays'
+    if (this.#handOver(entry)) return 'stays'
+    const isBlock = kind === 'allocation' && stored.kind === 'block'
+    if (succession && isCovered && !isBlock) {
+      succession.giveWay(entry)
+      return 'listed'
+    }
+    this.#unlisted.plan(entry)
+    return 'missing'
+  }
+
+  /** A row that has the entry's name but no address is more likely a fault in a template than a removal. */
+  #rowNaming({ kind, stored }: SourceEntry): number | undefined {
+    if (this.#rowsWithoutPlace.size === 0) return undefined
+    const hostname = kind === 'allocation' ? stored.hostname : null
+    const name = hostname ?? (kind === 'reservation' ? stored.reason : stored.description)
+    return name ? this.#rowsWithoutPlace.get(nameKey(name)) : undefined
+  }
+
+  #handOver(entry: SourceEntry): boolean {
+    const heir = this.#unlisted.isComplete ? this.terms.heirOf(entry) : null
+    if (heir === null) return false
+    const target = { kind: entry.kind, id: entry.stored.id, ifRevision: entry.stored.revision }
+    const command = { type: 'source.hand-over', ...target, toSourceId: heir.id } as const
+    const why = clause('row-handed-over', { source: heir.name })
+    this.#handedOver.add(keyOfEntry(entry))
+    this.#marks.set(keyOfEntry(entry), { entry, command, why })
+    return true
   }
 
   #mayAdopt(entry: SourceEntry): boolean {
@@ -126,40 +282,6 @@ export class SourcePlan {
     if (entry.stored.missingSinceMs === undefined) return
     const command = stepOn('source.mark-listed', entry)
     this.#marks.set(keyOfEntry(entry), { entry, command, why: clause('row-listed-again') })
-  }
-
-  #planUnlisted(entry: SourceEntry): void {
-    const { nowMs, pruneAfterMs } = this.terms
-    const { missingSinceMs } = entry.stored
-    if (missingSinceMs === undefined && !this.#isComplete) return
-    const sinceMs = missingSinceMs ?? nowMs
-    const since = clause('row-not-listed', { time: timeText(sinceMs) })
-    const mayPrune = pruneAfterMs !== null && this.#isComplete
-    const isDue = mayPrune && Math.max(0, nowMs - sinceMs) >= pruneAfterMs
-    const whyNot = this.networks.refused.whyNotRemoved(entry.kind, entry.stored.id)
-    if (isDue && whyNot === null) {
-      this.#remove(entry, since)
-      return
-    }
-    const reason: Clause[] = [since]
-    if (whyNot !== null) reason.push(clause('row-stays'), whyNot)
-    else if (mayPrune)
-      reason.push(clause('row-removed-after', { time: timeText(sinceMs + pruneAfterMs) }))
-    const step: Step | null =
-      missingSinceMs === undefined
-        ? { phase: 'source', command: stepOn('source.mark-missing', entry) }
-        : null
-    this.#unlisted.push({ entry, verdict: { result: 'missing', reason, step } })
-  }
-
-  #remove(entry: SourceEntry, why: Clause): void {
-    const { kind, stored } = entry
-    const { released, cancelled, deleted } = this.networks
-    const removed = { allocation: released, reservation: cancelled, network: deleted }
-    removed[kind].add(stored.id)
-    const phase = kind === 'network' ? 'prune' : 'source'
-    const step: Step = { phase, command: stepOn('source.remove', entry) }
-    this.#unlisted.push({ entry, verdict: { result: 'remove', reason: [why], step } })
   }
 
   /** Whether an earlier run has reserved it for a VPC that is still refused. */
@@ -184,34 +306,14 @@ export class SourcePlan {
   }
 }
 
-/** Whether a row that is left out reports a difference between the listing and an entry. */
-export function reportsDifference([first]: Sentence): boolean {
-  const codes = ['row-exists', 'row-in-use', 'row-in-use-as'] as const
-  return first !== undefined && codes.some(code => isClause(first, code))
-}
-
-function stepOn(
-  type: 'source.adopt' | 'source.mark-missing' | 'source.mark-listed' | 'source.remove',
-  { kind, stored }: SourceEntry,
-): ImportCommand {
-  return { type, kind, id: stored.id, ifRevision: stored.revision }
+function count(matches: Matches, fate: Fate): void {
+  matches.owned++
+  if (fate === 'listed') matches.listed++
+  if (fate === 'missing') matches.newlyMissing++
 }
 
 function overlap(one: Cidr, other: Cidr): boolean {
   return cidrContains(one, other) || cidrContains(other, one)
-}
-
-/** Such as `2027-01-10 08:30 UTC`. */
-function timeText(ms: number): string {
-  return `${timestamp(ms).slice(0, 16).replace('T', ' ')} UTC`
-}
-
-function shownAs({ kind, stored }: SourceEntry): { type: RowType; value: string } {
-  if (kind === 'network') return { type: 'network', value: formatCidr(stored) }
-  if (kind === 'allocation')
-    return { type: stored.kind === 'address' ? 'address' : 'range', value: claimText(stored) }
-  const ip = formatAddress(stored.family, stored.first)
-  return { type: 'reservation', value: isSingleAddress(stored) ? ip : formatCidr(stored) }
 }
 
 function keyOf(type: RowType, vrf: string, value: string): string {
@@ -221,9 +323,4 @@ function keyOf(type: RowType, vrf: string, value: string): string {
 function keyOfEntry(entry: SourceEntry): string {
   const { type, value } = shownAs(entry)
   return keyOf(type, entry.vrf, value)
-}
-
-/** The row number 0 says that the listing has no row for the entry. */
-function rowOf(entry: SourceEntry, verdict: Verdict): PlannedRow {
-  return { row: 0, sheet: null, ...shownAs(entry), changes: [], cells: null, ...verdict }
 }

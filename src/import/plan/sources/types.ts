@@ -8,6 +8,9 @@ export type SourceEntry = { readonly vrf: string } & (
   | { readonly kind: 'reservation'; readonly stored: Reservation }
 )
 
+/** Who last wrote each field, by its name in the history, as in `owner`, `tags public` or `custom_fields rack`. */
+export type FieldAuthors = ReadonlyMap<string, 'import' | 'person'>
+
 export type SourceTerms = {
   readonly name: string
   /** null before the first run. */
@@ -23,6 +26,10 @@ export type SourceTerms = {
   ownedEntries(): Iterable<SourceEntry | null>
   /** Whether any source owns the entry. */
   hasSource(stored: SourceMarks): boolean
+  /** It lacks the fields whose last change is no longer in the history. */
+  authorsOf(stored: Allocation): FieldAuthors
+  /** The names that the VRF has had since the source's last run, other than its current one. */
+  formerNamesOf(vrfId: number): readonly string[]
   /** The cluster's command version. */
   readonly version: number
   /** Records that a row matches an existing entry which the source does not own. It may be called repeatedly. */

@@ -59,6 +59,8 @@ type ClaimFacts = Pick<Allocation, 'hostname' | 'description' | 'owner' | 'tags'
   readonly ttlCapped?: boolean | undefined
   /** In a move, the host's previous allocation. The new allocation keeps its creator and holders. */
   readonly former?: Allocation
+  /** Set for the placeholder of a source, which is no host and so causes no warnings. */
+  readonly missing?: { readonly sourceId: number; readonly sinceMs: number }
 }
 
 /** The rule of `allocation.create`. */
@@ -283,6 +285,10 @@ export function claimChosenAddresses(
   }
   if (creatorId !== null) created.creatorId = creatorId
   if (context.sourceId !== null) created.sourceId = context.sourceId
+  if (facts.missing !== undefined) {
+    created.sourceId = facts.missing.sourceId
+    created.missingSinceMs = facts.missing.sinceMs
+  }
   if (facts.holder !== undefined) created.holders = [facts.holder]
   if (former?.holders !== undefined) created.holders = former.holders
   const hasNewTtl = former === undefined && facts.details?.customFields.dns_ttl !== undefined
@@ -301,7 +307,7 @@ export function claimChosenAddresses(
   if (facts.hostname !== null) handleNewHostname(context, allocation)
   if (allocation.details?.ttlZoneId !== undefined) warnIfTtlCapped(context, allocation, former)
   // The remaining warnings do not apply to DHCP leases.
-  if (facts.details?.dhcp) return allocation
+  if (facts.details?.dhcp || facts.missing) return allocation
   if (facts.details?.dhcpSettings) warnOfHost(context, allocation)
   warnOfNodeAddress(context, allocation)
   warnOfRecordsTo(context, allocation)

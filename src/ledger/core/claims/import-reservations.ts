@@ -17,6 +17,8 @@ export const KEPT_PER_NETWORK_MAX = 3000
 type KeptFacts = Pick<Reservation, 'holder' | 'reason' | 'discovered'> & {
   readonly mentionedAs?: MentionedAs | undefined
   readonly isFormerGateway?: boolean | undefined
+  /** The source whose listing has the address in a row that it could not import. */
+  readonly sourceId?: number | undefined
 }
 
 export const isKept = (reservation: Reservation): boolean => reservation.isKept === true
@@ -65,7 +67,7 @@ export function keep(
   context: CommandContext,
   node: NetworkNode,
   address: bigint,
-  { holder, reason, discovered, mentionedAs, isFormerGateway }: KeptFacts,
+  { holder, reason, discovered, mentionedAs, isFormerGateway, sourceId }: KeptFacts,
 ): Reservation | Refused | null {
   if (!isFreeForHost(node, address)) return null
   const { network } = node
@@ -84,7 +86,7 @@ export function keep(
         ...(isFormerGateway && { isFormerGateway }),
       }
   const uid = isFormerGateway ? uidFromNextId(context) : uidFromHistory(context)
-  const facts = { uid, reason, expiresMs: null, ...kind }
+  const facts = { uid, reason, expiresMs: null, ...kind, ...(sourceId && { sourceId }) }
   const origin = { actor: holder, clientAddress: null, userAgent: null }
   return reserve(context, { node, vrfId, cidr }, facts, origin)
 }

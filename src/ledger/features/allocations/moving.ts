@@ -22,7 +22,7 @@ import { holderRowsOf, leaving, passRequestsTo } from '../../core/claims/holder-
 import { checkHoldersFree } from '../../core/claims/holders.js'
 import { checkNoRangeAround } from '../../core/claims/marked-runs.js'
 import { checkMayAllocate } from '../../core/claims/region-checks.js'
-import { warnOfEndedOwnership } from '../../core/claims/source-marks.js'
+import { isOwnedByRun, warnOfEndedOwnership } from '../../core/claims/source-marks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
@@ -73,7 +73,24 @@ export type MoveWarning =
 /** Succeeds without a change if it has the named address already. */
 export function moveAllocation(context: CommandContext, command: Move): Decision {
   const old = liveAllocation(context, command)
-  if (isFailure(old)) return old
+  return isFailure(old) ? old : moveHost(context, old, command)
+}
+
+/** How the run of a source moves a host. */
+type MoveTerms = {
+  /** The run keeps the old address allocated itself. */
+  readonly skipsHold?: boolean | undefined
+  /** The listing names the host at that address, so it may be the router. */
+  readonly mayTakeGateway?: boolean | undefined
+}
+
+/** @param old only the run of a source passes one that has ended, after it has given the address to another host */
+export function moveHost(
+  context: CommandContext,
+  old: Allocation,
+  command: Move,
+  { skipsHold, mayTakeGateway }: MoveTerms = {},
+): Decision {
   const destination = checkMovable(context, old) ?? destinationOf(context, command, old)
   if (isFailure(destination)) return destination
   const node = chooseNetwork(context, destination)
@@ -86,12 +103,13 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
   const held = named === null ? null : holdThatYields(context, node, named, { macs: macsOf(old) })
   const chosen = checkMayAllocate(node) ?? held ?? chooseAddresses(context, node, destination.place)
   if (isFailure(chosen)) return chosen
-  const planned = { ...old, networkId, vrfId, first: chosen.first, last: chosen.last }
+  const { first, last } = chosen
+  const planned: Allocation = { ...old, networkId, vrfId, first, last, status: 'allocated' }
   const mapped = outsideIdsOf(context, old.id)
   if (isFailure(mapped)) return mapped
   const publication =
     checkMayEndHold(context, node, held) ??
-    checkMayDisplace(context, command, node, planned, chosen) ??
+    checkMayDisplace(context, { ...command, mayTakeGateway }, node, planned, chosen) ??
     checkArrival(context, node, planned) ??
     checkArrivingHost(context, node, planned, old) ??
     (context.isUndo ? null : checkRouterReachable(context, node, planned)) ??
@@ -99,7 +117,7 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
   if (isFailure(publication)) return publication
 
   warnOfMove(context, old, planned)
-  warnOfEndedOwnership(context, old, claimText(old))
+  if (!isOwnedByRun(context, old)) warnOfEndedOwnership(context, old, claimText(old))
   const place = warnOfChoice(context, node, chosen)
   const tags = decideTags(context, old, node, claimText(planned))
   const ttlMs = old.expiresMs === null ? null : correctedExpiryMs(context, old) - context.timeMs
@@ -107,7 +125,15 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
   const requests = holderRowsOf(context, old).map(row =>
     leaving(context.rows.holders, row, old.networkId),
   )
-  releaseClaim(context, old, 'moved', leftDetails(old, next))
+  const details = leftDetails(old, next)
+  if (old.status === 'allocated')
+    releaseClaim(context, old, 'moved', details, skipsHold ? 0 : undefined)
+  else
+    replaceAllocation(context, 'allocation.updated', old, {
+      ...old,
+      details,
+      revision: context.revision,
+    })
   const facts = withNaming(
     { ...old, tags, details: movedDetails(old), ttlMs, former: old },
     publication,
@@ -116,7 +142,7 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
   passRequestsTo(context, requests, allocation)
   // The host's own settings may name its old address, and they did not count while it was released.
   warnOfReferencesLeft(context, old, one => one.kind === 'host' && one.host.id === allocation.id)
-  for (const id of mapped.ids) pointNatAt(context, id, allocation)
+  for (const id of mapped.ids) pointNatAt(context, id, allocation.id)
   return answer({ type: 'allocation', allocation })
 }
 
@@ -129,10 +155,14 @@ export function relinkAllocation(
   const former = context.rows.allocation(fromId)
   if (former === null) return refuse({ code: 'allocation-not-found', id: fromId })
   if (former.status === 'allocated') return invalid('nat_inside', fromId, 'is still in use')
+  return relinkNat(context, fromId, host.id) ?? answer({ type: 'none' })
+}
+
+export function relinkNat(context: CommandContext, fromId: number, toId: number): Refused | null {
   const mapped = outsideIdsOf(context, fromId)
   if (isFailure(mapped)) return mapped
-  for (const outsideId of mapped.ids) pointNatAt(context, outsideId, host)
-  return answer({ type: 'none' })
+  for (const outsideId of mapped.ids) pointNatAt(context, outsideId, toId)
+  return null
 }
 
 /** In the terms of a new allocation. */
@@ -162,14 +192,14 @@ function notMovable(old: Allocation, obstacle: MoveRefusal['obstacle']): Refused
 /** A reservation or gateway stands for another host than the one that moves. */
 function checkMayDisplace(
   context: CommandContext,
-  { force }: Move,
+  { force, mayTakeGateway }: Move & MoveTerms,
   node: NetworkNode,
   planned: Allocation,
   { reservation }: ChosenAddresses,
 ): Refused | null {
   const cause = force ? 'forced' : 'displaced'
   if (reservation !== undefined) return checkMayEnd(context, { reservation }, cause)
-  return isGatewayOnly(node, planned.first)
+  return !mayTakeGateway && isGatewayOnly(node, planned.first)
     ? checkMayEnd(context, { gateway: claimText(planned) }, cause)
     : null
 }
@@ -197,10 +227,10 @@ function outsideIdsOf(
 }
 
 /** An outside address names its inside address by id. */
-function pointNatAt(context: CommandContext, outsideId: number, inside: Allocation): void {
+function pointNatAt(context: CommandContext, outsideId: number, insideId: number): void {
   const before = liveAllocation(context, { id: outsideId, ifRevision: null })
   if (isFailure(before) || before.details === null) return
-  const customFields = { ...before.details.customFields, nat_inside: inside.id }
+  const customFields = { ...before.details.customFields, nat_inside: insideId }
   const after = {
     ...before,
     details: { ...before.details, customFields },

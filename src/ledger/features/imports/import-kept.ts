@@ -24,7 +24,8 @@ export function keepMentioned(context: CommandContext, step: KeepStep, uid: stri
   const node = vrf && nodeAtAddress(context.space, vrf.id, address)
   if (node === null || isInDhcpRange(node, address.value)) return done()
   const { reason, mentionedAs } = step
-  const facts = { holder: keeperOf(uid), reason, mentionedAs, discovered: false }
+  const sourceId = context.sourceId ?? undefined
+  const facts = { holder: keeperOf(uid), reason, mentionedAs, discovered: false, sourceId }
   const reservation = keep(context, node, address.value, facts)
   if (reservation === null) return done()
   return isFailure(reservation) ? reservation : answer({ type: 'reservation', reservation })

@@ -31,6 +31,8 @@ import { markEntry } from '../sources/marking.js'
 import { removeEntry } from '../sources/removal.js'
 import { checkStepOfSource, notForSources } from '../sources/step-guard.js'
 import { isSourceStep, type SourceStep } from '../sources/steps.js'
+import { isSuccessionStep, type SuccessionStep } from '../sources/succession/steps.js'
+import { runSuccessionStep } from '../sources/succession/succession.js'
 import { guardedNetworkOf, revisionAsLeft } from './give-back.js'
 import { refuseUngrantedStep } from './grants.js'
 import { importBlock, importClaim, importReservation } from './import-claims.js'
@@ -52,7 +54,7 @@ import {
 } from './steps.js'
 
 /** `undoRecord` names the entity that the step `made`, or has a command that changes it `back`; null if unchanged. */
-type StepOutcome = { readonly decision: Decision; readonly undoRecord: UndoRecord | null }
+export type StepOutcome = { readonly decision: Decision; readonly undoRecord: UndoRecord | null }
 
 /** @param uid the import's @param sourceId that of the import's source, if it has one */
 export function runImportStep(
@@ -80,6 +82,10 @@ function runStep(context: CommandContext, step: ImportCommand, uid: string): Ste
   const { revision } = context
   if (context.version < importStepVersion(step))
     return { decision: invalid('steps', step.type, 'needs every node upgraded'), undoRecord: null }
+  if (isSuccessionStep(step))
+    return runSuccessionStep(context, withVlanOfResize(context, step), plain =>
+      runStep(context, plain, uid),
+    )
   if (isSourceStep(step)) return runSourceStep(context, step, uid)
   if (step.type === 'scope.place') return placeScope(context, step)
   const command = withVlanClaim(context, withOwnRevision(context, step, uid))
@@ -181,6 +187,12 @@ function withVlanClaim(context: CommandContext, step: PlainStep): PlainStep {
   return step.type === 'subnet.create'
     ? { ...step, vlanClaimId }
     : { ...step, set: { ...step.set, vlanClaimId } }
+}
+
+function withVlanOfResize(context: CommandContext, step: SuccessionStep): SuccessionStep {
+  if (step.type !== 'source.resize') return step
+  const vlanClaimId = vlanClaimIdOf(context, step.edit)
+  return vlanClaimId === null ? step : { ...step, edit: { set: { ...step.edit.set, vlanClaimId } } }
 }
 
 function vlanClaimIdOf(context: CommandContext, { vlan }: VlanLink): number | null {

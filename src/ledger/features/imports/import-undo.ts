@@ -9,6 +9,7 @@ import type { Command } from '../../core/commands.js'
 import { type Decision, refuse } from '../../core/decision.js'
 import { guardHosts } from '../../core/hosts/host-guard.js'
 import type { Refusal } from '../../core/outcomes.js'
+import { isPredecessor } from '../../core/taken.js'
 import {
   IMPORT_EDIT_VERSION,
   UNDO_DEPENDENTS_VERSION,
@@ -31,6 +32,9 @@ import { bringBack } from '../restoring/bring-back.js'
 import { undoMark } from '../sources/marking.js'
 import { undoRemoval } from '../sources/removal-undo.js'
 import type { SourceUndo } from '../sources/steps.js'
+import { undoResize } from '../sources/succession/resizing.js'
+import { returnPredecessors } from '../sources/succession/returning.js'
+import type { ResizeUndo } from '../sources/succession/steps.js'
 import { giveBack, revisionAsLeft, undoNetwork } from './give-back.js'
 import { refuseUngrantedStep } from './grants.js'
 import { applyEdit } from './import-edits.js'
@@ -38,7 +42,7 @@ import { freeMentioned } from './import-kept.js'
 import { undoCommandFor } from './previous-values.js'
 import type { RowUndoRecord } from './steps.js'
 
-type PlainUndoRecord = Exclude<RowUndoRecord, SourceUndo>
+type PlainUndoRecord = Exclude<RowUndoRecord, SourceUndo | ResizeUndo>
 
 /** These refusals mean that the entity is already gone, which counts as success. */
 const gone: ReadonlySet<Refusal['code']> = new Set([
@@ -85,13 +89,36 @@ function undoStep(
     return refused?.refusal ?? null
   }
   context.isSparedByUndo = ({ revision }) => revision < importedAt
+  const undo = (): Refusal | null =>
+    'resized' in undoRecord
+      ? (undoResize(context, undoRecord, uid)?.refusal ?? null)
+      : undoPlainStep(context, undoRecord, uid, importedAt)
+  const isSuccession = 'resized' in undoRecord || undoRecord.took?.some(isPredecessor)
+  let refusal: Refusal | null = null
+  if (!isSuccession) refusal = undo()
+  else
+    context.tentatively(() => {
+      const asImported = { ...undoRecord, revision: importedAt }
+      refusal = undo() ?? returnPredecessors(context, asImported)?.refusal ?? null
+      return refusal === null
+    })
+  if (refusal === null) giveBack(context, undoRecord)
+  return refusal
+}
+
+function undoPlainStep(
+  context: CommandContext,
+  undoRecord: PlainUndoRecord,
+  uid: string,
+  importedAt: number,
+): Refusal | null {
   const command = context.rights && commandLike(context, undoRecord)
   const decision =
     (command && refuseUngrantedStep(context, command)) ??
     decideUndo(context, undoRecord, uid, importedAt)
-  if (decision !== null && !decision.ok && !gone.has(decision.refusal.code)) return decision.refusal
-  giveBack(context, undoRecord)
-  return null
+  return decision === null || decision.ok || gone.has(decision.refusal.code)
+    ? null
+    : decision.refusal
 }
 
 /** The command that needs the same rights as the undo; null if its pool or zone is gone. */

@@ -9,6 +9,7 @@ import {
   ACCESS_VERSION,
   COPY_VERSION,
   DHCP_VERSION,
+  FOLLOW_VERSION,
   GIVE_BACK_VERSION,
   HOLDER_VERSION,
   HOST_VERSION,
@@ -30,6 +31,11 @@ import type { CreateAllocationCommand, UpdateAllocationCommand } from '../alloca
 import type { DnsRecord } from '../dns/entities.js'
 import type { ReservationChanges } from '../reservations/commands.js'
 import { isSourceStep, type SourceStep, type SourceUndo } from '../sources/steps.js'
+import {
+  isSuccessionStep,
+  type ResizeUndo,
+  type SuccessionStep,
+} from '../sources/succession/steps.js'
 
 /** Allocates in the most specific network containing the address, which an earlier step may have created. */
 export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'> & {
@@ -134,7 +140,7 @@ export type EditStep =
   | ClaimEditStep
   | (Command<'subnet.update'> & VlanLink)
   | Command<'range.update' | 'zone.update' | 'record.update' | (typeof laterEdits)[number]>
-export type ImportCommand = PlainStep | ScopeStep | SourceStep
+export type ImportCommand = PlainStep | ScopeStep | SourceStep | SuccessionStep
 /** A step whose grants follow from its own fields. */
 export type PlainStep =
   | Command<'tag.create'>
@@ -155,6 +161,7 @@ export type PlainStep =
 
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
+  if (isSuccessionStep(step) || step.type === 'source.hand-over') return FOLLOW_VERSION
   if ('aggregate' in (step.type === 'subnet.update' ? step.set : step)) return READ_BACK_VERSION
   if (isSourceStep(step) || 'isCloud' in step) return SOURCE_VERSION
   if (step.type === 'address.keep')
@@ -285,6 +292,7 @@ export type UndoRecord = {
   | { readonly deleted: DnsRecord }
   | { readonly released: number }
   | SourceUndo
+  | ResizeUndo
 )
 export type RowUndoRecord = UndoRecord & {
   readonly row: number

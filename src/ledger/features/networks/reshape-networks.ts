@@ -77,8 +77,10 @@ export function prepareReshaping(
   const heirId = asked === null ? wanted[0]?.id : null
   const fixed = before.find(({ id, pool, region }) => pool !== null || (region && id !== heirId))
   if (fixed !== undefined) return networkFixed(fixed)
-  // A reshaped network is no longer the one that its import source lists. The parent of a deleted network stays as it is.
-  const targets = placeScope(context, sources, asked === null ? wanted : wanted.map(withoutMarks))
+  // A network that a person reshapes is no longer the one that its import source lists. The parent of a deleted
+  // network stays as it is.
+  const endsOwnership = asked !== null && context.sourceId === null
+  const targets = placeScope(context, sources, endsOwnership ? wanted.map(withoutMarks) : wanted)
   if (isFailure(targets)) return targets
   const placed = planTargets(context, sources, targets)
   if (isFailure(placed)) return placed
@@ -127,7 +129,7 @@ export function prepareReshaping(
     asked !== null && keepsNames(context, asked) && checkNoNameVanishes(context, reshaping)
   if (loss) return loss
   if (context.version >= CARRY_VERSION) warnOfReshaping(context, reshaping)
-  if (asked !== null) warnOfEndedOwnerships(context, reshaping)
+  if (endsOwnership) warnOfEndedOwnerships(context, reshaping)
   return {
     effects: () => effectsOf(context, before, plans),
     impact: () => impactOf(context, reshaping),

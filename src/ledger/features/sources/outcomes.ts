@@ -8,6 +8,13 @@ export type SourceRefusal =
   | { readonly code: 'source-running'; readonly name: string; readonly uid: string }
   | { readonly code: 'too-many-sources'; readonly max: number }
   | { readonly code: 'not-owned-by-source'; readonly name: string; readonly what: string }
+  /** A DHCP client may use the address until then, so the source cannot give it to another row. */
+  | {
+      readonly code: 'source-awaits-lease'
+      readonly ip: string
+      readonly mac: string
+      readonly until: string
+    }
   | {
       readonly code: 'source-cannot-take'
       readonly what: string
@@ -18,7 +25,7 @@ export type SourceRefusal =
   | {
       readonly code: 'source-cannot-remove'
       readonly what: string
-      readonly why: 'holder' | 'dhcp' | 'facet' | 'contents'
+      readonly why: 'holder' | 'dhcp' | 'facet' | 'contents' | 'source'
       /** With `contents`: the first thing in the network that the source does not own, if the caller may see it. */
       readonly taken?: string
     }

@@ -17,15 +17,17 @@ import { checkDhcpOff, promisesIn } from '../../core/dhcp/dhcp-guards.js'
 import { isDhcpLease } from '../../core/dhcp/leases.js'
 import { type Allocation, Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
-import { READS_MAX, readsSpent, spendReads } from '../../core/read-budget.js'
+import { oncePerCommand, READS_MAX, readsSpent, spendReads } from '../../core/read-budget.js'
 import { limitSize } from '../../core/size-limit.js'
+import { FOLLOW_VERSION } from '../../declarations/command-versions.js'
 import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { imageOf } from '../../declarations/record.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { handOverWithoutGateway } from '../networks/network-deletion.js'
 import { deleteNetwork } from '../networks/networks.js'
-import { checkOwned, liveEntry } from './entries.js'
+import { checkOwned, type Entry, entryText, liveEntry } from './entries.js'
+import { EntrySet } from './entry-set.js'
 import { refuseUngrantedRemoval } from './grants.js'
 import type { RemovalUndo, RemoveStep } from './steps.js'
 
@@ -46,7 +48,7 @@ export function removeEntry(
   if (isFailure(liveEntry(context, step))) return null
   const entry = refuseUngrantedRemoval(context, step) ?? liveEntry(context, step, step.ifRevision)
   if (isFailure(entry)) return entry
-  const refused = checkOwned(context, entry)
+  const refused = checkOwned(context, entry) ?? checkNotListedElsewhere(context, entry)
   if (refused !== null) return refused
   const { id } = step
   if (entry.kind === 'network') return removeNetwork(context, context.space.node(id) as NetworkNode)
@@ -56,9 +58,24 @@ export function removeEntry(
   return removal
 }
 
+/** Another source may have begun to list the entry since the preview, which would otherwise have handed it over. */
+function checkNotListedElsewhere(context: CommandContext, entry: Entry): Refused | null {
+  if (context.version < FOLLOW_VERSION) return null
+  const listings = oncePerCommand(context, `listed beside ${context.sourceId}`, () =>
+    context.rows.sources
+      .all()
+      .filter(({ id, alsoListed }) => id !== context.sourceId && alsoListed !== null)
+      .map(({ alsoListed }) => EntrySet.parse(alsoListed)),
+  )
+  if (!listings.some(listing => listing.has({ kind: entry.kind, id: entry.row.id }))) return null
+  return refuse({ code: 'source-cannot-remove', what: entryText(entry), why: 'source' })
+}
+
 function release(context: CommandContext, claim: Allocation): Refused | null {
   const what = claimText(claim)
-  if (isDhcpLease(claim) || promisesIn(context, claim).length > 0)
+  // The address of a static host stays on hold until its client's lease ends, as after a release by hand.
+  const waitsForClient = context.version < FOLLOW_VERSION && promisesIn(context, claim).length > 0
+  if (isDhcpLease(claim) || waitsForClient)
     return refuse({ code: 'source-cannot-remove', what, why: 'dhcp' })
   if (claim.holders !== undefined)
     return refuse({ code: 'source-cannot-remove', what, why: 'holder' })

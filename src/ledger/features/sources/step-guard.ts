@@ -7,6 +7,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import { invalid, type Refused } from '../../core/decision.js'
 import { isImportedLease, isImportedScope } from '../../core/dhcp/leases.js'
 import { resolveVrfCidr } from '../../core/vrf-cidr.js'
+import { FOLLOW_VERSION } from '../../declarations/command-versions.js'
 import { parseAddress } from '../../space/address/address-text.js'
 import { networkRange, rangeContains } from '../../space/address/range.js'
 import { gatewayOf } from '../../space/networks/network-node.js'
@@ -36,6 +37,8 @@ export function checkStepOfSource(context: CommandContext, step: PlainStep): Ref
       return checkEdit(context, { kind: 'allocation', id: step.id })
     case 'reservation.update':
       return checkEdit(context, { kind: 'reservation', id: step.id })
+    case 'address.keep':
+      return context.version >= FOLLOW_VERSION ? null : notForSources(step.type)
     case 'block.place':
     case 'reservation.add':
     case 'tag.create':

@@ -4,16 +4,19 @@ import { checkRowsMax } from '../../core/checks.js'
 import { endAllocation, endHold, replaceAllocation } from '../../core/claims/allocation-changes.js'
 import { endOverdueBlock } from '../../core/claims/deletions.js'
 import { forgetKeptLeases } from '../../core/claims/expiry-shift.js'
+import { sourceOf } from '../../core/claims/source-marks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision } from '../../core/decision.js'
 import { promisesIn } from '../../core/dhcp/dhcp-guards.js'
+import { isImportedLease } from '../../core/dhcp/leases.js'
 import type { Allocation } from '../../core/entities.js'
 import { untilBatchIsFull } from '../../core/size-limit.js'
-import { OUTAGE_VERSION } from '../../declarations/command-versions.js'
+import { FOLLOW_VERSION, OUTAGE_VERSION } from '../../declarations/command-versions.js'
 import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { PendingRows } from '../failures/pending-rows.js'
 import { expireReservation } from '../reservations/reservations.js'
+import { leavePlaceholder } from '../sources/succession/placeholders.js'
 
 /**
  * Nothing ends while the cluster's time is being corrected. A hold that begins in this batch does not end in it.
@@ -51,5 +54,13 @@ function endDueHold(context: CommandContext, held: Allocation): void {
 /** A lease in a deleted pool is recorded as released at the time of the deletion, not as expired. */
 function endLease(context: CommandContext, lease: Allocation): void {
   if (context.space.nodeOfClaims(lease.networkId) === null) endOverdueBlock(context, lease)
+  else if (isFollowedLease(context, lease))
+    leavePlaceholder(context, endAllocation(context, lease, 'due', lease.details, 0))
   else endAllocation(context, lease, 'due')
+}
+
+/** A source has imported the lease from a DHCP server, which may renew it or hand out its address again. */
+function isFollowedLease(context: CommandContext, lease: Allocation): boolean {
+  if (context.version < FOLLOW_VERSION || lease.sourceId === undefined) return false
+  return isImportedLease(lease) && sourceOf(context, lease) !== null
 }

@@ -9,14 +9,15 @@ t.test('a source overwrites its own entries, and only compares the others', asyn
   await runner.import(hosts('192.168.0.9,manual'))
   await runner.run('IP address,Hostname,Owner\n192.168.0.5,web-1,ops')
   const run = await runner.run(
-    'IP address,Hostname,Description\n192.168.0.5,web-2,\n192.168.0.9,manual,new',
+    'IP address,Hostname,Description\n192.168.0.5,web-1,shop\n192.168.0.9,manual,new',
   )
   t.same(resultsOf(run), ['change address 192.168.0.5', 'left-out address 192.168.0.9'])
   const [own, foreign] = (await runner.exported()).filter(({ entry }) => entry === 'address')
-  t.match(own, { hostname: 'web-2', owner: 'ops' })
+  t.match(own, { description: 'shop', owner: 'ops' })
   t.equal(foreign.description, undefined)
-  const again = await runner.run(hosts('192.168.0.5,web-2', '192.168.0.9,other'))
-  t.match(again, { import: null, differs: true, summary: { same: 1, 'left-out': 1 } })
+  const again = await runner.run(hosts(WEB, '192.168.0.9,other'))
+  t.match(again, { import: null, summary: { same: 1, refused: 1 } })
+  t.equal(again.rows[0].reason, 'the address belongs to another host, 192.168.0.9 (manual)')
 })
 
 t.test('adopt takes only the listed entries that have no source or holder', async t => {
@@ -85,12 +86,30 @@ t.test('a row that is refused or left out keeps its entry listed', async t => {
   t.match((await runner.run(withStatus('free'))).summary, { missing: 1 })
 })
 
-t.test('a source makes no import reservations', async t => {
+t.test('a source reserves no address that a remark mentions', async t => {
   const { runner } = await startRunner(t)
   const file = 'IP address,Hostname,Description\n192.168.0.5,web-1,fails over to 192.168.0.77'
   t.equal((await runner.ask('POST imports', file)).json.kept_addresses, 1)
   t.equal((await runner.run(file)).import.kept_addresses, 0)
 })
+
+t.test(
+  'a source reserves the addresses of refused and unread rows for as long as they are',
+  async t => {
+    const { runner } = await startRunner(t)
+    const expired = 'IP address,Hostname,Expires\n192.168.0.5,web-1,\n192.168.0.6,db-1,2001-01-01'
+    for (const faulty of [expired, hosts(WEB, '192.168.0.6 or so,db-1')])
+      for (const corrected of [hosts(WEB), hosts(WEB, DB)]) {
+        await runner.run(faulty, PRUNE_NOW)
+        const [reservation] = (await runner.ask('GET reservations')).json
+        t.match(reservation, { source: 'git' })
+        t.equal((await runner.run(faulty, PRUNE_NOW)).import, null)
+        await runner.run(corrected)
+        t.same((await runner.ask('GET reservations?status=active')).json, [])
+        await runner.run(hosts(WEB), PRUNE_NOW)
+      }
+  },
+)
 
 t.test('a replaced host, range or network converges in one run', async t => {
   const { runner } = await startRunner(t)
@@ -117,9 +136,9 @@ t.test('a replaced host, range or network converges in one run', async t => {
 })
 
 t.test(
-  'a network that grows gets its gateway in the next run, and guards it until then',
+  'until the upgrade is final, a network that grows gets its gateway in the next run',
   async t => {
-    const { runner } = await startRunner(t)
+    const { runner } = await startRunner(t, 20)
     const plan = (cidr: string) =>
       `Subnet,Gateway,IP address,Hostname\n${cidr},192.168.0.1,,\n,,${WEB}`
     await runner.run(plan('192.168.0.0/24'))

@@ -1,4 +1,5 @@
-// Runs of commands in which a source fills a network, removes it, and has that undone. Chance seldom lines these up.
+// Runs of commands in which a source fills a network, removes or rearranges it, and has that undone.
+// Chance seldom lines these up.
 import { type Command, formatCidr, type ImportCommand } from '../../../../src/ledger/index.js'
 import { subnet } from '../../office.js'
 import { importOf, removal } from '../../source-commands.js'
@@ -6,6 +7,7 @@ import type { Scene } from '../device-stories.js'
 import type { Draw } from '../draw.js'
 import { drawCommand } from '../generators.js'
 import { sourceRun, sourceStepGenerators } from './source-generators.js'
+import { successionGenerators } from './succession-generators.js'
 
 export function sourceStory(draw: Draw): Scene[] {
   const around = draw.network()
@@ -32,7 +34,15 @@ export function sourceStory(draw: Draw): Scene[] {
   )
   const undo: Scene = later => ({ ...drawCommand(later, 'import.undo'), uid: lastRun(later) })
   const ending = draw.chance(0.7) ? [...meddling.slice(1), undo, 'import.advance' as const] : []
-  return [...runOf(draw, filling), ...meddling, ...runOf(draw, pruning), ...ending]
+  const next = draw.chance(0.5) ? pruning : succeeding
+  return [...runOf(draw, filling), ...meddling, ...runOf(draw, next), ...ending]
+}
+
+function succeeding(draw: Draw): ImportCommand[] {
+  return draw.list(1, 4, () => {
+    const type = draw.oneOf('source.move', 'source.move', 'source.replace', 'source.resize')
+    return { type, ...successionGenerators[type](draw) } as ImportCommand
+  })
 }
 
 function pruning(draw: Draw): ImportCommand[] {

@@ -3,6 +3,7 @@
 import { PART_ROWS, unpackRows } from '../../../../import/index.js'
 import {
   type Import,
+  isPredecessor,
   type KeptRow,
   parseUndoRecords,
   type UndoRecord,
@@ -80,6 +81,7 @@ export async function stayingRowsOf(
 /** @returns null for an import reservation or a hold, which is no row of the file's own */
 function effectOf(record: UndoRecord): [Effect, kind: string] | null {
   if ('marked' in record) return ['reverted', record.marked.kind]
+  if ('resized' in record) return ['reverted', 'network']
   if ('removed' in record) return ['restored', record.removed]
   if ('released' in record) return ['restored', 'allocation']
   if ('deleted' in record) return ['restored', 'record']
@@ -87,6 +89,8 @@ function effectOf(record: UndoRecord): [Effect, kind: string] | null {
     const [name = ''] = record.back.type.split('.')
     return ['reverted', KINDS[name] ?? name]
   }
-  const { made } = record
+  const { made, took = [] } = record
+  const hasPredecessor = took.some(taken => isPredecessor(taken) && taken.kind !== 'own-hold')
+  if (hasPredecessor) return ['reverted', made]
   return made === 'kept' || made === 'hold' ? null : [removalOf(made), made]
 }

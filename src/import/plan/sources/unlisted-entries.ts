@@ -1,0 +1,143 @@
+// Plans the entries of a source that its listing no longer has in any form: they become missing, or are removed.
+import {
+  type Cidr,
+  formatCidr,
+  type ImportCommand,
+  networkRange,
+  rangesOverlap,
+} from '../../../ledger/index.js'
+import { timestamp } from '../../../lib/index.js'
+import { type Clause, clause } from '../../clauses/clause.js'
+import type { NetworkPlanner } from '../networks/networks.js'
+import type { PlannedRow, Step } from '../types.js'
+import type { Verdict } from '../verdict.js'
+import { rowOf, spanOfEntry, stepOn } from './entry-rows.js'
+import type { ListedPlaces } from './listed-places.js'
+import { SpanIndex } from './span-index.js'
+import type { SourceEntry, SourceTerms } from './types.js'
+import type { VpcPlacement } from './vpc-placement.js'
+
+export class UnlistedEntries {
+  readonly #rows: { readonly entry: SourceEntry; readonly verdict: Verdict }[] = []
+  /** The networks, blocks and reserved CIDRs that are pruned. */
+  readonly #prunedCidrs = new SpanIndex<SourceEntry>()
+
+  constructor(
+    private readonly terms: SourceTerms,
+    private readonly networks: NetworkPlanner,
+    private readonly listed: ListedPlaces,
+    private readonly vpcs: VpcPlacement,
+  ) {}
+
+  get isComplete(): boolean {
+    return this.terms.isComplete && !this.listed.hasUnplacedRows
+  }
+
+  /** Whether the run may free the entry's addresses, if it is not listed. */
+  isDue({ stored }: SourceEntry): boolean {
+    const { nowMs, pruneAfterMs } = this.terms
+    const missingMs = Math.max(0, nowMs - (stored.missingSinceMs ?? nowMs))
+    return pruneAfterMs !== null && this.isComplete && missingMs >= pruneAfterMs
+  }
+
+  plan(entry: SourceEntry): void {
+    const isMarked = entry.stored.missingSinceMs !== undefined
+    if (!isMarked && !this.isComplete) return
+    const cidr = cidrOf(entry)
+    const whyNot =
+      this.networks.refused.whyNotRemoved(entry.kind, entry.stored.id) ??
+      (cidr && this.#refusedNetworkAt(entry.vrf, cidr))
+    if (this.isDue(entry) && whyNot === null) {
+      this.remove(entry, this.#since(entry))
+      if (cidr !== null) this.#prunedCidrs.add(entry.vrf, spanOfEntry(entry), entry)
+      return
+    }
+    const step: Step | null = isMarked
+      ? null
+      : { phase: 'source', command: stepOn('source.mark-missing', entry) }
+    this.#rows.push({ entry, verdict: this.#missing(entry, whyNot, step) })
+  }
+
+  remove(entry: SourceEntry, why: Clause): void {
+    const { kind, stored } = entry
+    const { released, cancelled, deleted } = this.networks
+    const removed = { allocation: released, reservation: cancelled, network: deleted }
+    removed[kind].add(stored.id)
+    const phase = kind === 'network' ? 'prune' : 'source'
+    const step: Step = { phase, command: stepOn('source.remove', entry) }
+    this.#rows.push({ entry, verdict: { result: 'remove', reason: [why], step } })
+  }
+
+  /** The planner has refused the row of a new network. What that overlaps stays when the listing is planned again. */
+  keepAround(vrf: string, cidr: Cidr): void {
+    const pruned = this.#prunedCidrs.overlapping(vrf, { ...cidr, ...networkRange(cidr) })
+    if (pruned.length === 0 || this.networks.state.network(vrf, formatCidr(cidr)) !== null) return
+    for (const { kind, stored } of pruned)
+      this.networks.refused.keepEntry(kind, stored.id, overlapsRefused(cidr))
+  }
+
+  /** @param rest is left of a range after other rows have taken its addresses, and is marked as missing by their steps */
+  restRow(rest: SourceEntry, command: ImportCommand): PlannedRow {
+    if (!this.isDue(rest)) return rowOf(rest, this.#missing(rest, null, null))
+    const step: Step = { phase: 'scope', command }
+    return rowOf(rest, { result: 'remove', reason: [this.#since(rest)], step })
+  }
+
+  /** @param isLeftByHosts whether hosts move out of the network, so that it can be deleted only after the addresses' steps */
+  *rows(isLeftByHosts: (network: SourceEntry) => boolean): Generator<PlannedRow> {
+    // A network can be deleted only after those inside it.
+    const depthOf = ({ kind, stored }: SourceEntry) =>
+      kind === 'network' ? stored.prefixLength : 129
+    this.#rows.sort((one, other) => depthOf(other.entry) - depthOf(one.entry))
+    for (const { entry, verdict } of this.#rows) {
+      const { step } = verdict
+      const isLate = step?.phase === 'prune' && isLeftByHosts(entry)
+      yield rowOf(entry, isLate ? { ...verdict, step: { ...step, phase: 'scope' } } : verdict)
+    }
+  }
+
+  /** A refused network may be this entry in another size, so its addresses are still in use. */
+  #refusedNetworkAt(vrf: string, cidr: Cidr): Clause | null {
+    const range = networkRange(cidr)
+    const isOverlapping = (other: Cidr): boolean =>
+      other.family === cidr.family && rangesOverlap(networkRange(other), range)
+    const found =
+      this.listed
+        .networksAt(vrf, cidr)
+        .find(({ text }) => this.networks.refused.whyNotMade(vrf, text) !== null) ??
+      (vrf === this.vpcs.vrf ? this.vpcs.refused.find(vpc => isOverlapping(vpc.cidr)) : undefined)
+    return found === undefined ? null : overlapsRefused(found.cidr)
+  }
+
+  #missing(entry: SourceEntry, whyNot: Clause | null, step: Step | null): Verdict {
+    const { nowMs, pruneAfterMs } = this.terms
+    const reason = [this.#since(entry)]
+    if (whyNot !== null) reason.push(clause('row-stays'), whyNot)
+    else if (pruneAfterMs !== null && this.isComplete) {
+      const time = timeText((entry.stored.missingSinceMs ?? nowMs) + pruneAfterMs)
+      reason.push(clause('row-removed-after', { time }))
+    }
+    return { result: 'missing', reason, step }
+  }
+
+  #since({ stored }: SourceEntry): Clause {
+    return clause('row-not-listed', { time: timeText(stored.missingSinceMs ?? this.terms.nowMs) })
+  }
+}
+
+/** @returns null for a single address or a range */
+function cidrOf(entry: SourceEntry): Cidr | null {
+  const { family, first, prefixLength } = entry.stored
+  const { last } = spanOfEntry(entry)
+  const isCidr = prefixLength !== null && (entry.kind === 'network' || first < last)
+  return isCidr ? { family, first, prefixLength } : null
+}
+
+function overlapsRefused(cidr: Cidr): Clause {
+  return clause('row-overlaps-refused', { cidr: formatCidr(cidr) })
+}
+
+/** Such as `2027-01-10 08:30 UTC`. */
+function timeText(ms: number): string {
+  return `${timestamp(ms).slice(0, 16).replace('T', ' ')} UTC`
+}

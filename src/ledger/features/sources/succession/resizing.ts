@@ -1,0 +1,90 @@
+// The step that gives a network of a source another prefix length, and its undo.
+
+import { isFailure } from '../../../../lib/index.js'
+import { refuseUngranted } from '../../../core/access/command-scopes.js'
+import { checkRevision } from '../../../core/checks.js'
+import type { CommandContext } from '../../../core/command-context.js'
+import { type Decision, invalid, type Refused } from '../../../core/decision.js'
+import type { Network } from '../../../core/entities.js'
+import { formatCidr, parseCidr } from '../../../space/address/cidr-text.js'
+import { revisionAsLeft } from '../../imports/give-back.js'
+import { applyEdit } from '../../imports/import-edits.js'
+import { undoCommandFor } from '../../imports/previous-values.js'
+import type { CarryRequest } from '../../networks/carry/zones-and-grants.js'
+import { resizeNetwork } from '../../networks/network-reshaping.js'
+import { bringBack } from '../../restoring/bring-back.js'
+import { checkOwned, liveEntry } from '../entries.js'
+import { refuseUngrantedEdit } from '../grants.js'
+import type { ResizeStep, ResizeUndo } from './steps.js'
+
+/** Call it tentatively. */
+export function resizeOwnNetwork(context: CommandContext, step: ResizeStep): ResizeUndo | Refused {
+  const reference = { kind: 'network', id: step.id } as const
+  const entry = refuseUngrantedEdit(context, reference) ?? liveEntry(context, reference)
+  if (isFailure(entry)) return entry
+  const refused = checkOwned(context, entry)
+  if (refused !== null) return refused
+  const network = entry.row as Network
+  // A network that shrinks may lose its gateway without any edit.
+  const back = undoCommandFor(context, editOf(step, { gateway: null, ...step.edit.set }))
+  const zones = new Set(context.state.zones.all())
+  const decision = resizeAndEdit(context, network, step, {})
+  if (!decision.ok) return decision
+  const set = back?.type === 'subnet.update' ? back.set : {}
+  const hasCarriedZones = context.state.zones.all().some(zone => !zones.has(zone))
+  return {
+    resized: { ...step, cidr: formatCidr(network), edit: { set } },
+    ...(hasCarriedZones && { hasCarriedZones }),
+  }
+}
+
+/** Call it tentatively. A network that has been deleted since needs no undo. */
+export function undoResize(
+  context: CommandContext,
+  { resized, hasCarriedZones, revision }: ResizeUndo & { readonly revision: number },
+  uid: string,
+): Refused | null {
+  const network = context.space.node(resized.id)?.network
+  if (network === undefined) return null
+  const edit =
+    refuseUngrantedEdit(context, { kind: 'network', id: network.id }) ??
+    checkRevision(revisionAsLeft(context, network, revision, uid), network.revision) ??
+    bringBack(context, 'step', editOf(resized), { revision })
+  if (isFailure(edit)) return edit
+  const carried: CarryRequest = { carry: hasCarriedZones ? ['zones'] : [], leavesZones: true }
+  // The network stays with its source, as in the step itself.
+  context.sourceId = network.sourceId ?? null
+  context.isReverting = true
+  try {
+    const decision = resizeAndEdit(context, network, { ...resized, edit }, carried)
+    return decision.ok ? null : decision
+  } finally {
+    context.sourceId = null
+    context.isReverting = false
+  }
+}
+
+/** The edit is made while the network has the larger of its two sizes, in which both gateways lie. */
+function resizeAndEdit(
+  context: CommandContext,
+  network: Network,
+  step: ResizeStep,
+  carried: CarryRequest,
+): Decision {
+  const cidr = parseCidr(step.cidr)
+  if (isFailure(cidr)) return invalid('cidr', step.cidr, cidr.reason)
+  const target = { id: step.id, ifRevision: null }
+  const resize = (): Decision => {
+    const command = { type: 'network.resize', ...target, cidr: step.cidr, ...carried } as const
+    return refuseUngranted(context, command) ?? resizeNetwork(context, command)
+  }
+  const edit = (): Decision =>
+    refuseUngranted(context, editOf(step)) ?? applyEdit(context, editOf(step))
+  const [first, second] = cidr.prefixLength < network.prefixLength ? [resize, edit] : [edit, resize]
+  const decision = first()
+  return decision.ok ? second() : decision
+}
+
+function editOf({ id, edit }: ResizeStep, set: ResizeStep['edit']['set'] = edit.set) {
+  return { type: 'subnet.update', id, ifRevision: null, set } as const
+}

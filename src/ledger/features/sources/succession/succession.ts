@@ -1,0 +1,80 @@
+// Runs a step with which an entry of a source succeeds another, as one atomic change.
+
+import { isFailure } from '../../../../lib/index.js'
+import type { Span } from '../../../core/access/places.js'
+import { EMPTY_DETAILS } from '../../../core/claims/allocation-details.js'
+import type { CommandContext } from '../../../core/command-context.js'
+import { done, invalid, type Refused } from '../../../core/decision.js'
+import { parseMac } from '../../../space/address/mac-text.js'
+import { spanOf } from '../../imports/import-discovered.js'
+import type { StepOutcome } from '../../imports/import-steps.js'
+import type { ClaimStep, ReserveStep, UndoRecord } from '../../imports/steps.js'
+import { removeEntry } from '../removal.js'
+import { claimsAt, clearPlace } from './clearing.js'
+import { moveOwnHost } from './host-moves.js'
+import { isPlaceholder } from './placeholders.js'
+import { resizeOwnNetwork } from './resizing.js'
+import type { RemoveRestStep, ReplaceStep, SuccessionStep } from './steps.js'
+
+type Create = (step: ClaimStep | ReserveStep) => StepOutcome
+
+/** @param create runs an ordinary step of an import */
+export function runSuccessionStep(
+  context: CommandContext,
+  step: SuccessionStep,
+  create: Create,
+): StepOutcome {
+  if (context.sourceId === null) return refusedAs(invalid('steps', step.type, 'needs a source'))
+  let outcome!: StepOutcome
+  context.tentatively(() => {
+    outcome = run(context, step, create)
+    return outcome.decision.ok
+  })
+  return outcome.decision.ok ? outcome : refusedAs(outcome.decision)
+}
+
+function run(context: CommandContext, step: SuccessionStep, create: Create): StepOutcome {
+  const { revision } = context
+  if (step.type === 'source.replace') return replace(context, step, create)
+  if (step.type === 'source.move') {
+    const decision = moveOwnHost(context, step)
+    const host = decision.ok && decision.result.type === 'allocation' && decision.result.allocation
+    return { decision, undoRecord: host ? { revision, made: 'allocation', id: host.id } : null }
+  }
+  const undo =
+    step.type === 'source.resize' ? resizeOwnNetwork(context, step) : removeRest(context, step)
+  if (isFailure(undo)) return refusedAs(undo)
+  const undoRecord: UndoRecord | null = undo && { revision, ...undo }
+  return { decision: done(), undoRecord }
+}
+
+function refusedAs(decision: Refused): StepOutcome {
+  return { decision, undoRecord: null }
+}
+
+function replace(context: CommandContext, { step, ...clearing }: ReplaceStep, create: Create) {
+  const isCreation = step.type === 'allocation.create' || step.type === 'reservation.add'
+  const span = isCreation ? spanOfCreation(step) : null
+  if (span === null) return refusedAs(invalid('steps', step.type, 'takes no addresses'))
+  const { mac, otherMacs = [] } = ('facts' in step && step.facts) || {}
+  const details = { ...EMPTY_DETAILS, mac: parseMac(mac ?? ''), otherMacs: otherMacs ?? [] }
+  const refused = clearPlace(context, { ...span, vrf: step.vrf, successor: { details } }, clearing)
+  return refused === null ? create(step) : refusedAs(refused)
+}
+
+/** The addresses that the step takes; null if they are not valid. */
+export function spanOfCreation(step: ClaimStep | ReserveStep): Span | null {
+  if (step.type !== 'allocation.create' || !('ip' in step.place)) return spanOf(step)
+  const { ip } = step.place
+  return spanOf({ ...step, place: { first: ip, last: ip } })
+}
+
+/** If a step for another part of the range was refused, the placeholder has other ends, and protects that part too. */
+function removeRest(context: CommandContext, { vrf, first, last }: RemoveRestStep) {
+  const span = spanOf({ type: 'allocation.create', vrf, place: { first, last } })
+  const [rest] = span === null ? [] : claimsAt(context, { ...span, vrf })
+  const isRest = rest?.first === span?.first && rest?.last === span?.last
+  if (rest === undefined || !isRest || !isPlaceholder(rest)) return null
+  const { id, revision: ifRevision } = rest
+  return removeEntry(context, { type: 'source.remove', kind: 'allocation', id, ifRevision })
+}
