@@ -227,6 +227,8 @@ export const topics: readonly Topic[] = [
         'The listing has another format than the earlier runs of its source. Use another source, or forget this one and adopt its entries again.',
       'listing-other-account':
         'The listing has only networks of other cloud accounts than that of its source. Check the credentials with which it was made.',
+      'listing-vrf-renamed':
+        'A VRF has been renamed since the last run, and the listing or `--vrf` still has the old name. Use the new name there.',
       'listing-matches-nothing':
         "The listing has none of the source's entries, as one from another region would. If it is correct, repeat the run with `--force`.",
       'listing-lacks-too-much':

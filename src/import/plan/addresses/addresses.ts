@@ -37,6 +37,7 @@ import {
 } from '../networks/networks.js'
 import type { PrefixPlanner } from '../networks/prefixes.js'
 import { withRequiredFields } from '../required-fields.js'
+import { likenessOf } from '../sources/succession/host-identity.js'
 import { claimStep, missingInside, reserveStep, type Where } from '../steps.js'
 import type { Holder, PlannedRow, PlanningState } from '../types.js'
 import {
@@ -231,7 +232,10 @@ export class AddressPlanner {
     address: Address,
     holder: Holder | undefined,
   ): Verdict {
-    if (holder?.kind === 'allocation') return leftOut(inUse(holder.allocation))
+    if (holder?.kind === 'allocation') {
+      const isConflict = this.merger.source?.addressSuccession && !isFor(item, holder.allocation)
+      return (isConflict ? refused : leftOut)(inUse(holder.allocation))
+    }
     if (holder?.kind === 'hold') return refused(takenAs.hold)
     if (holder?.kind === 'reservation') {
       const known = this.state.reservation(
@@ -259,6 +263,13 @@ export class AddressPlanner {
     const noted = withNameFieldNotes(this.state, added, hostOf)
     return withRequiredFields(this.state, withNote(noted, missingInside(item, 'row-no-nat')))
   }
+}
+
+/** Whether the reservation was meant for this host. A cloud's own address may have a name, such as its router's. */
+function isFor({ details, keptByCloud }: ReservationItem, stored: Allocation): boolean {
+  const identity = { hostname: details?.hostname ?? null, mac: details?.mac ?? null }
+  const isNamed = (identity.hostname ?? identity.mac) !== null
+  return keptByCloud === true || (isNamed && likenessOf(stored, identity) === 'same')
 }
 
 /**

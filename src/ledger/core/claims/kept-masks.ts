@@ -23,7 +23,9 @@ export function claimWithKeptMask(
   claim: Allocation,
   passage: Passage,
 ): Allocation {
-  if (claim.kind === 'block' || claim.status !== 'allocated') return claim
+  // The listing of a source says which network its hosts are in, so they always follow that network.
+  if (claim.kind === 'block' || claim.status !== 'allocated' || claim.sourceId !== undefined)
+    return claim
   const old = claim.details ?? EMPTY_DETAILS
   const details = withKeptMask(context, old, passage)
   if (details === old) return claim

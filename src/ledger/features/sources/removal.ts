@@ -177,7 +177,7 @@ function checkAllOwned(context: CommandContext, root: NetworkNode): Refused | nu
   return null
 }
 
-/** Holds do not count, as in any deletion. A cloud's reservation counts only if another source owns it. */
+/** Holds and former gateways do not count, as in any deletion. A cloud's reservation counts only if another source owns it. */
 function firstNotOwned(
   context: CommandContext,
   node: NetworkNode,
@@ -188,7 +188,9 @@ function firstNotOwned(
   const claim = claims.find(one => one.status === 'allocated' && !isOwnedByRun(context, one))
   if (claim !== undefined) return claimText(claim)
   const mayEnd = (one: Reservation): boolean =>
-    isOwnedByRun(context, one) || (one.isCloud === true && sourceOf(context, one) === null)
+    isOwnedByRun(context, one) ||
+    (one.isCloud === true && sourceOf(context, one) === null) ||
+    (one.isFormerGateway === true && context.version >= FOLLOW_VERSION)
   const reservation = reservations.find(one => !mayEnd(one))
   if (reservation !== undefined) return reservationText(reservation)
   const [range] = node.ranges?.overlapping(node.range, 1) ?? []

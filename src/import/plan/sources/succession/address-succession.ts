@@ -93,10 +93,13 @@ export class AddressSuccession {
   }
 
   /** Whether the row at the host's address describes another one, so that nothing may carry over. */
-  isReplaced({ vrf, stored }: AllocationEntry): boolean {
+  isReplaced(entry: AllocationEntry): boolean {
+    const { vrf, stored } = entry
     const address = { family: stored.family, value: stored.first }
     const row = this.listed.hostAt(vrf, address)
     if (row === null || isPlaceholder(stored)) return true
+    // Another source still lists the host under its present name.
+    if (isAnotherHost(stored, row) && this.terms.heirOf(entry) !== null) return true
     const place = placeKey(vrf, address)
     return this.#moves.has(place) || this.#blocked.has(place) || likenessOf(stored, row) === 'other'
   }
@@ -227,10 +230,11 @@ export class AddressSuccession {
   #hasArrived({ vrf, to, stored }: Move): boolean {
     const range = { first: to.value, last: to.value }
     const holder = this.networks.holderAt(vrf, to.family, range, null)
-    if (holder?.kind !== 'allocation' || holder.allocation.sourceId === stored.sourceId)
-      return false
+    if (holder?.kind !== 'allocation' || holder.allocation.kind !== 'address') return false
+    const there = entryOf({ vrf, stored: holder.allocation })
+    const isOwn = there.stored.sourceId === stored.sourceId && this.terms.heirOf(there) === null
     const row = this.listed.hostAt(vrf, to)
-    return row !== null && !isAnotherHost(holder.allocation, row)
+    return !isOwn && row !== null && !isAnotherHost(there.stored, row)
   }
 
   /** A host that cannot move keeps its address, so the host that wants that address cannot move either. */

@@ -108,7 +108,8 @@ function offeredAddresses({ run, grants, after }: Result): string[] {
   return addressRowsOf(run.listing).flatMap(row =>
     addressesIn(row)
       .filter(address => after.isOffered(address))
-      .filter(address => grants.some(grant => contains(grant, at(address))))
+      // A grant on a part of a network allows no reservation in it.
+      .filter(address => grants.some(one => contains(one, after.networkAt(address) ?? at(address))))
       .map(address => `${ip(address)} of ${rowText(row)} is free`),
   )
 }

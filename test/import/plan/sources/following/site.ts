@@ -147,7 +147,13 @@ export class Site {
       const kind = fields.entry as Seen['kind']
       entries.push({ kind, fields, ...spanOf(fields), ...this.#ownershipOf(fields) })
     }
-    return new Snapshot(entries)
+    const kept = new Set<number>()
+    for (let id = 1; this.#reads.reservation(id) !== null; id++) {
+      const reservation = this.#reads.reservation(id)
+      if (reservation?.status === 'active' && reservation.isKept)
+        kept.add(Number(reservation.first))
+    }
+    return new Snapshot(entries, kept)
   }
 
   get #reads() {

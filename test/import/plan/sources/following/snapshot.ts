@@ -24,7 +24,11 @@ export class Snapshot {
   /** All entries but the networks. */
   readonly contents: readonly Seen[]
 
-  constructor(readonly entries: readonly Seen[]) {
+  /** @param kept the addresses of import reservations, which an export lacks */
+  constructor(
+    readonly entries: readonly Seen[],
+    private readonly kept: ReadonlySet<number> = new Set(),
+  ) {
     this.networks = entries.filter(one => one.kind === 'network' && !isSameSpan(one, CONTAINER))
     this.contents = entries.filter(one => one.kind !== 'network')
   }
@@ -55,7 +59,8 @@ export class Snapshot {
   isOffered(address: number): boolean {
     const network = this.networkAt(address)
     const isUsable = network !== undefined && isUsableIn(network, at(address))
-    return isUsable && !this.isGateway(address) && this.at(address).length === 0
+    const isKept = this.isGateway(address) || this.kept.has(address)
+    return isUsable && !isKept && this.at(address).length === 0
   }
 }
 
