@@ -2947,6 +2947,7 @@ export type Paths = {
         readonly adopt?: boolean | undefined
         readonly force?: boolean | undefined
         readonly preview?: boolean | undefined
+        readonly exclude?: string | undefined
       }
       file: Uint8Array
       fileType?: string
