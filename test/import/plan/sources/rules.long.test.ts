@@ -97,15 +97,18 @@ t.test(
   'a source reserves the addresses of refused and unread rows for as long as they are',
   async t => {
     const { runner } = await startRunner(t)
-    const expired = 'IP address,Hostname,Expires\n192.168.0.5,web-1,\n192.168.0.6,db-1,2001-01-01'
-    for (const faulty of [expired, hosts(WEB, '192.168.0.6 or so,db-1')])
-      for (const corrected of [hosts(WEB), hosts(WEB, DB)]) {
-        await runner.run(faulty, PRUNE_NOW)
-        const [reservation] = (await runner.ask('GET reservations')).json
-        t.match(reservation, { source: 'git' })
-        t.equal((await runner.run(faulty, PRUNE_NOW)).import, null)
-        await runner.run(corrected)
-        t.same((await runner.ask('GET reservations?status=active')).json, [])
+    const reserved = async () => (await runner.ask('GET reservations')).json
+    const cases = [
+      ['192.168.0.253-192.168.1.2,', '192.168.0.253-254,'],
+      ['192.168.0.253 or so,db-1', '192.168.0.253,db-1'],
+    ] as const
+    for (const [faulty, corrected] of cases)
+      for (const next of [hosts(WEB), hosts(WEB, corrected)]) {
+        await runner.run(hosts(WEB, faulty), PRUNE_NOW)
+        t.match((await reserved())[0], { source: 'git' })
+        t.equal((await runner.run(hosts(WEB, faulty), PRUNE_NOW)).import, null)
+        await runner.run(next)
+        t.same(await reserved(), [])
         await runner.run(hosts(WEB), PRUNE_NOW)
       }
   },
