@@ -29,11 +29,13 @@ export class Merger {
   constructor(
     readonly state: PlanningState,
     readonly mode: MergeMode,
+    /** Whether it edits an entry of the running source, which must become what a first import would create. */
+    private readonly isOfSource = false,
   ) {}
 
   /** The merger for a row whose entry exists. A source overwrites its own entries, and only compares the others. */
   forEntry(entry: SourceEntry): Merger {
-    return this.source?.claim(entry) ? new Merger(this.state, 'overwrite') : this
+    return this.source?.claim(entry) ? new Merger(this.state, 'overwrite', true) : this
   }
 
   verdict<Kind extends EntryKind, Of extends Compared, Set>(
@@ -48,7 +50,8 @@ export class Merger {
       if ('fixed' in rule) return rule.fixed
       if (field === 'hostname' && isBadName) return clause('row-bad-hostname')
       // In other files, the time may be that of a lease, or of a warranty.
-      if (field === 'expires_at' && !item.own && stored.expires_at === undefined)
+      const isTrusted = item.own !== undefined || this.isOfSource
+      if (field === 'expires_at' && !isTrusted && stored.expires_at === undefined)
         return clause('row-never-expires')
       return null
     }

@@ -21,6 +21,7 @@ import { addressesIn } from '../../completeness/address-finder.js'
 import type { PackedRows } from '../../packed-rows.js'
 import type { AddressItem, Item, NetworkItem, SkippedRow } from '../../rows.js'
 import { AddressIndex } from '../addresses/address-index.js'
+import { isScopeItem } from '../dhcp.js'
 import { FileNetworks } from '../networks/file-networks.js'
 import { firstAddressOf, networkFor, type PlacedItem } from '../networks/implied-networks.js'
 import { cidrFrom, type NetworkPlanner } from '../networks/networks.js'
@@ -63,6 +64,7 @@ export class ListedPlaces {
   /** By the index of a host's row. Arrays of texts need less memory than an object for each row. */
   readonly #hostnames: (string | null)[] = []
   readonly #macs: (string | null)[] = []
+  readonly #scopeRows = new Set<number>()
   /** By its index, 1 for a row whose host the source already has at that address. */
   readonly #settled: Uint8Array
   #hasRowsWithoutPlace = false
@@ -143,9 +145,13 @@ export class ListedPlaces {
 
   /** Whether a host, a router, a range or a reservation of the listing has an address in the span. */
   covers(vrf: string, span: Span): boolean {
+    return this.hasRowIn(vrf, span) || this.#routers.hasWithin(vrf, span)
+  }
+
+  /** As `covers`, but without the routers, which have no rows of their own. */
+  hasRowIn(vrf: string, span: Span): boolean {
     return (
       this.#hasHole(vrf, span) ||
-      this.#routers.hasWithin(vrf, span) ||
       this.#ranges.overlapping(vrf, span).length > 0 ||
       this.#reservedSpans.overlapping(vrf, span).length > 0
     )
@@ -175,7 +181,11 @@ export class ListedPlaces {
   }
 
   #identityAt(at: number): HostIdentity {
-    return { hostname: this.#hostnames[at] ?? null, mac: this.#macs[at] ?? null }
+    return {
+      hostname: this.#hostnames[at] ?? null,
+      mac: this.#macs[at] ?? null,
+      isScope: this.#scopeRows.has(at),
+    }
   }
 
   /** Whether an address in the span has a row of its own. */
@@ -231,6 +241,7 @@ export class ListedPlaces {
     if (item.type === 'address' && this.#hosts.add(vrf, first, at) === at) {
       this.#hostnames[at] = item.hostname
       this.#macs[at] = item.mac
+      if (isScopeItem(item)) this.#scopeRows.add(at)
     }
     if (item.type === 'reservation') this.#reserved.add(vrf, first, at)
     const { cidr, isGuess } = networkFor(item, first)

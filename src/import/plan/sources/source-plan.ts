@@ -68,7 +68,7 @@ export class SourcePlan {
     this.#unlisted = new UnlistedEntries(terms, networks, this.#listed, vpcs)
     if (terms.version < FOLLOW_VERSION) return
     this.addressSuccession = new AddressSuccession(terms, networks, this.#listed)
-    this.networkSuccession = new NetworkSuccession(networks, this.#listed)
+    this.networkSuccession = new NetworkSuccession(networks, this.#listed, this.addressSuccession)
     networks.yieldsHold = held => held.sourceId === terms.id && !this.#listed.hasHolds
   }
 
@@ -181,9 +181,12 @@ export class SourcePlan {
       const ends = { first: formatAddress(family, first), last: formatAddress(family, last) }
       yield this.#unlisted.restRow(rest, { type: 'source.remove-rest', vrf: rest.vrf, ...ends })
     }
-    yield* this.#unlisted.rows(entry =>
-      Boolean(this.addressSuccession?.hasMoveFrom(entry.vrf, spanOfEntry(entry))),
-    )
+    const lateRanges = new Set(this.addressSuccession?.rangesAroundGateways())
+    for (const range of lateRanges) this.#unlisted.plan(range)
+    const isLeftByHosts = (entry: SourceEntry): boolean =>
+      entry.kind === 'network' &&
+      Boolean(this.addressSuccession?.hasMoveFrom(entry.vrf, spanOfEntry(entry)))
+    yield* this.#unlisted.rows(entry => lateRanges.has(entry) || isLeftByHosts(entry))
     return this.#unlisted.isComplete ? [] : [clause('row-listing-incomplete')]
   }
 

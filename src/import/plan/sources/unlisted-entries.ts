@@ -83,16 +83,16 @@ export class UnlistedEntries {
     return rowOf(rest, { result: 'remove', reason: [this.#since(rest)], step })
   }
 
-  /** @param isLeftByHosts whether hosts move out of the network, so that it can be deleted only after the addresses' steps */
-  *rows(isLeftByHosts: (network: SourceEntry) => boolean): Generator<PlannedRow> {
+  /** @param isLate whether the entry can be removed only after the steps of the addresses */
+  *rows(isLate: (entry: SourceEntry) => boolean): Generator<PlannedRow> {
     // A network can be deleted only after those inside it.
     const depthOf = ({ kind, stored }: SourceEntry) =>
       kind === 'network' ? stored.prefixLength : 129
     this.#rows.sort((one, other) => depthOf(other.entry) - depthOf(one.entry))
     for (const { entry, verdict } of this.#rows) {
       const { step } = verdict
-      const isLate = step?.phase === 'prune' && isLeftByHosts(entry)
-      yield rowOf(entry, isLate ? { ...verdict, step: { ...step, phase: 'scope' } } : verdict)
+      const isDeferred = step !== null && verdict.result === 'remove' && isLate(entry)
+      yield rowOf(entry, isDeferred ? { ...verdict, step: { ...step, phase: 'scope' } } : verdict)
     }
   }
 

@@ -143,7 +143,9 @@ export class AddressSuccession {
 
   /** @param verdict that of a row which edits the source's own allocation */
   afterRename(verdict: Verdict, stored: Allocation, item: AddressItem): Verdict {
-    if (likenessOf(stored, item) !== 'renamed') return verdict
+    // An allocation without a name or MAC address may have been a piece of a range.
+    const isNamedNow = !stored.hostname && !stored.details?.mac && item.hostname !== null
+    if (!isNamedNow && likenessOf(stored, item) !== 'renamed') return verdict
     return withoutFormerFields(verdict, stored, item, this.terms.authorsOf(stored))
   }
 
@@ -207,6 +209,21 @@ export class AddressSuccession {
     return this.#yielding.overlapping(vrf, span).some(({ entry }) => this.isMoving(entry))
   }
 
+  /** Whether an entry gives way in the span, so that it is occupied until the steps of the addresses have run. */
+  hasEntryIn(vrf: string, span: Span): boolean {
+    return this.#yielding.overlapping(vrf, span).length > 0
+  }
+
+  /** Call it after the last row. @returns the ranges that gave way only to a gateway, which takes no allocation's place */
+  rangesAroundGateways(): SourceEntry[] {
+    return this.#ranges
+      .filter(
+        ({ entry, taken }) =>
+          taken.length === 0 && !this.listed.hasRowIn(entry.vrf, spanOfEntry(entry)),
+      )
+      .map(({ entry }) => entry)
+  }
+
   /** Call it after the last row. @returns the unlisted parts that remain of ranges which rows have cut */
   finish(): AllocationEntry[] {
     for (const move of this.#moves.values()) {
@@ -221,7 +238,7 @@ export class AddressSuccession {
         .map(
           gap => ({ ...stored, ...gap, kind: gap.first === gap.last ? 'address' : 'run' }) as const,
         )
-        .filter(rest => !this.listed.covers(vrf, rest))
+        .filter(rest => !this.listed.hasRowIn(vrf, rest))
         .map(rest => entryOf({ vrf, stored: rest }))
     })
   }

@@ -1,8 +1,18 @@
 // Decides whether a row and an allocation describe the same host.
-import { type Allocation, isImportedLease, macsOf } from '../../../../ledger/index.js'
+import {
+  type Allocation,
+  isImportedLease,
+  isImportedScope,
+  macsOf,
+} from '../../../../ledger/index.js'
 import { isSameName } from '../../comparison.js'
 
-export type HostIdentity = { readonly hostname: string | null; readonly mac: string | null }
+export type HostIdentity = {
+  readonly hostname: string | null
+  readonly mac: string | null
+  /** The row is no host, but a DHCP scope of one address. */
+  readonly isScope?: boolean
+}
 
 /**
  * `renamed`: the names differ, and no MAC address tells whether the host does too. `unknown`: one side has a name or a
@@ -11,9 +21,10 @@ export type HostIdentity = { readonly hostname: string | null; readonly mac: str
 export type Likeness = 'same' | 'other' | 'renamed' | 'unknown'
 
 /** A host keeps its name when its network card is replaced. A DHCP client chooses its name, so only its MAC counts. */
-export function likenessOf(stored: Allocation, { hostname, mac }: HostIdentity): Likeness {
+export function likenessOf(stored: Allocation, { hostname, mac, isScope }: HostIdentity): Likeness {
   const storedMac = stored.details?.mac ?? null
   if (hostname === stored.hostname && mac === storedMac) return 'same'
+  if (isScope !== undefined && isScope !== isImportedScope(stored)) return 'other'
   const haveMacs = mac !== null && storedMac !== null
   if (haveMacs && macsOf(stored).includes(mac)) return 'same'
   if (haveMacs && isImportedLease(stored)) return 'other'

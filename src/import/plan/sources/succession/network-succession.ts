@@ -1,11 +1,21 @@
 // Decides which unlisted networks of a source are resized, and which only pass their fields on.
-import { formatCidr, type Network, type ResizeStep } from '../../../../ledger/index.js'
+import {
+  formatCidr,
+  type Network,
+  networkRange,
+  type ResizeStep,
+  rangeContains,
+  usableRange,
+} from '../../../../ledger/index.js'
 import { clause, isClause } from '../../../clauses/clause.js'
+import { withoutRanges } from '../../addresses/ranges.js'
 import type { NetworkPlanner, NewNetwork } from '../../networks/networks.js'
 import { networkStep } from '../../steps.js'
+import type { Step } from '../../types.js'
 import type { Verdict } from '../../verdict.js'
 import type { ListedNetwork, ListedPlaces } from '../listed-places.js'
 import type { SourceEntry } from '../types.js'
+import type { AddressSuccession } from './address-succession.js'
 import {
   grownContainerOf,
   isBetterPredecessor,
@@ -22,6 +32,7 @@ export class NetworkSuccession {
   constructor(
     private readonly networks: NetworkPlanner,
     private readonly listed: ListedPlaces,
+    private readonly addresses: AddressSuccession,
   ) {}
 
   /** @param isDue whether an entry may be removed now. Shrinking frees addresses, so it needs the same leave. */
@@ -55,18 +66,22 @@ export class NetworkSuccession {
     const edit = edited.step?.command.type === 'subnet.update' ? edited.step.command : null
     const { cidr, subnet: planned } = made.command
     const { phase, rank = 0 } = networkStep(made)
-    const step = {
-      phase,
+    const isLate = this.#awaitsAddresses(stored, made)
+    // The addresses are planned for the edited network, so the edit cannot wait with the resize.
+    const pending = isLate ? null : edit
+    const step: Step = {
+      phase: isLate ? 'scope' : phase,
+      ...(isLate && edit && { first: [edit] }),
       rank,
       // A getter, because the rows of hosts may still give the network a gateway or a VLAN.
       get command(): ResizeStep {
         const { gateway, vlanId } = made.command.subnet
         const set = {
-          ...edit?.set,
+          ...pending?.set,
           ...(gateway !== planned.gateway && { gateway }),
           ...(vlanId !== planned.vlanId && { vlanId }),
         }
-        const link = edit?.vlan && { vlan: edit.vlan }
+        const link = pending?.vlan && { vlan: pending.vlan }
         return { type: 'source.resize', id: stored.id, cidr, edit: { set, ...link } }
       },
     }
@@ -78,6 +93,17 @@ export class NetworkSuccession {
   /** A network whose row was not planned as a resize keeps its size, so the listing is planned again. */
   finish(): void {
     for (const id of this.#waitingIds) this.networks.refused.keepSize(id)
+  }
+
+  /** A network can shrink only after its hosts and ranges have left the part that it gives up. */
+  #awaitsAddresses(stored: Network, { cidr, command }: NewNetwork): boolean {
+    const whole = networkRange(stored)
+    const remaining = networkRange(cidr)
+    // The first and last address of the smaller network must be free too.
+    const usable = rangeContains(remaining, whole) ? whole : usableRange(cidr)
+    return withoutRanges(whole, [usable]).some(part =>
+      this.addresses.hasEntryIn(command.vrf, { family: stored.family, ...part }),
+    )
   }
 
   #offer(vrf: string, row: ListedNetwork, predecessor: Predecessor): void {

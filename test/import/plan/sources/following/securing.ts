@@ -37,12 +37,20 @@ export function isSecured(row: Row, listing: Listing, now: Snapshot): boolean {
   const singles = addressRowsOf(listing).filter(({ kind }) => kind !== 'range')
   const isHole = (address: number): boolean =>
     now.isGateway(address) || singles.some(({ first }) => first === address)
-  return addressesIn(row).every(address => isHole(address) || now.at(address).some(isRangePiece))
+  // A DHCP server skips the addresses that others have in its range.
+  const isScope = now.contents.some(one => overlaps(one, row) && isOfDhcp(one))
+  const isCovered = (address: number): boolean =>
+    isScope ? now.isTaken(address) : now.at(address).some(isRangePiece)
+  return addressesIn(row).every(address => isHole(address) || isCovered(address))
 }
 
 export function isSameHost(row: HostRow, entry: Seen | undefined): boolean {
   const { hostname, mac } = entry?.fields ?? {}
   return row.mac !== undefined && mac !== undefined ? mac === row.mac : hostname === row.hostname
+}
+
+function isOfDhcp({ fields }: Seen): boolean {
+  return Array.isArray(fields.tags) && fields.tags.includes('status=dhcp')
 }
 
 /** A piece of one address is exported as an address without a name. */

@@ -151,7 +151,7 @@ export class Site {
     for (let id = 1; this.#reads.reservation(id) !== null; id++) {
       const reservation = this.#reads.reservation(id)
       if (reservation?.status === 'active' && reservation.isKept)
-        kept.add(Number(reservation.first))
+        kept.add(Number(reservation.first & 0xffffn))
     }
     return new Snapshot(entries, kept)
   }
