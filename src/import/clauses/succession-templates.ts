@@ -10,6 +10,7 @@ export const successionTemplates = {
   'row-host-cannot-leave': '{host} keeps this address, because its own row is refused',
   'row-other-host': 'the address belongs to another host, {host}',
   'row-overlaps-refused': 'it overlaps {cidr}, which is refused',
+  'row-edge-of-network': 'it becomes the first or last address of a new network',
   'row-no-longer-refused': 'it was reserved for a refused row, which the listing no longer has',
   'row-names-entry':
     'it has no address, so {entry} stays; remove the row if the entry is no longer needed',

@@ -30,7 +30,7 @@ export class Merger {
     readonly state: PlanningState,
     readonly mode: MergeMode,
     /** Whether it edits an entry of the running source, which must become what a first import would create. */
-    private readonly isOfSource = false,
+    readonly isOfSource = false,
   ) {}
 
   /** The merger for a row whose entry exists. A source overwrites its own entries, and only compares the others. */

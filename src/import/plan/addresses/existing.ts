@@ -31,7 +31,7 @@ import type { Merger, Obstacles } from '../merger.js'
 import { rangeOfHolder } from '../networks/networks.js'
 import { withRequiredFields } from '../required-fields.js'
 import { hostFactsOf, missingInside } from '../steps.js'
-import type { Holder, PlanningState, Step } from '../types.js'
+import type { Holder, Step } from '../types.js'
 import { leftOut, refused, type Verdict, withFirstStep } from '../verdict.js'
 import { heldByOther } from './holders.js'
 import { inUse, rangeText, takenAs } from './overlaps.js'
@@ -119,7 +119,7 @@ function editVerdict(merger: Merger, site: Site, stored: Allocation, row: ClaimI
     here,
     { ...item, natText: inside },
     {
-      obstacles: Object.assign(obstaclesOf(stored, item, state), host?.obstacles),
+      obstacles: Object.assign(obstaclesOf(stored, item, merger), host?.obstacles),
       lost: host ? onlyHere(entry, host.item) : [],
       step: isOutdated ? null : set => editStep(stored, item, set),
     },
@@ -129,7 +129,11 @@ function editVerdict(merger: Merger, site: Site, stored: Allocation, row: ClaimI
   return withRequiredFields(state, noted, stored.details?.customFields)
 }
 
-function obstaclesOf(stored: Allocation, item: ClaimItem, state: PlanningState): Obstacles {
+function obstaclesOf(
+  stored: Allocation,
+  item: ClaimItem,
+  { state, isOfSource }: Merger,
+): Obstacles {
   const ofLease = isDhcpLease(stored) && SERVED
   const mayNotLiftCap =
     !item.ttlCapped && state.isTtlCapped(stored) && state.wouldCapTtl(stored, TTL_MAX)
@@ -139,7 +143,7 @@ function obstaclesOf(stored: Allocation, item: ClaimItem, state: PlanningState):
     expires_at:
       ofLease ||
       (!item.own && item.tags.includes(IMPORTED_TAG) && CANNOT_CHANGE) ||
-      (cutsShort(stored, item) && clause('row-cuts-short')),
+      (cutsShort(stored, item, isOfSource) && clause('row-cuts-short')),
     shared: ofLease || (holdersOf(stored).length > 1 && clause('row-several-holders')),
     unpublished: !stored.hostname && clause('row-no-hostname'),
     ttl_capped:
@@ -149,12 +153,15 @@ function obstaclesOf(stored: Allocation, item: ClaimItem, state: PlanningState):
   }
 }
 
-/** Since the export, a holder may have renewed it, or another host may have got the address. */
-function cutsShort(stored: Allocation, { expiresMs, hostname }: ClaimItem): boolean {
+/** Since the export, a holder may have renewed it, or another host may have got the address. A source's listing is current. */
+function cutsShort(
+  stored: Allocation,
+  { expiresMs, hostname }: ClaimItem,
+  isOfSource: boolean,
+): boolean {
   const isSooner = expiresMs !== null && expiresMs < (stored.expiresMs ?? Infinity)
-  return (
-    isSooner && (holdersOf(stored).length > 0 || (hostname ?? stored.hostname) !== stored.hostname)
-  )
+  const isOtherHost = !isOfSource && (hostname ?? stored.hostname) !== stored.hostname
+  return isSooner && (holdersOf(stored).length > 0 || isOtherHost)
 }
 
 function editStep(stored: Allocation, item: ClaimItem, changes: ClaimChanges): Step {

@@ -173,7 +173,9 @@ export class NetworkRows {
     if (allUsable !== undefined) this.networks.newAllUsable.set(known.id, allUsable)
     if (gateway !== undefined)
       this.networks.newGateways.set(known.id, gateway === null ? null : addressFrom(gateway).value)
-    return verdict
+    // A gateway cannot lie in a subnet, so the edit follows the deletions, which have no rank.
+    const waits = gateway && this.networks.liesInDeletedSubnet(vrf, known, addressFrom(gateway))
+    return waits && command ? { ...verdict, step: { phase: 'prune', rank: 0, command } } : verdict
   }
 
   #merge(vrf: string, known: Network, row: NetworkItem): Verdict {

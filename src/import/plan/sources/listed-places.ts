@@ -8,11 +8,13 @@ import {
   formatAddress,
   formatCidr,
   gatewayOf,
+  type HostCidr,
   isImportedScope,
   isSingleAddress,
   networkRange,
   rangeContains,
   type Span,
+  usableRange,
 } from '../../../ledger/index.js'
 import { IMPORTED_TAG } from '../../../lib/index.js'
 import { addressFrom } from '../../address-from.js'
@@ -21,6 +23,7 @@ import { addressesIn } from '../../completeness/address-finder.js'
 import type { PackedRows } from '../../packed-rows.js'
 import type { AddressItem, Item, NetworkItem, SkippedRow } from '../../rows.js'
 import { AddressIndex } from '../addresses/address-index.js'
+import { withoutRanges } from '../addresses/ranges.js'
 import { isScopeItem } from '../dhcp.js'
 import { FileNetworks } from '../networks/file-networks.js'
 import { firstAddressOf, networkFor, type PlacedItem } from '../networks/implied-networks.js'
@@ -33,7 +36,7 @@ import { cloudIdOf } from './succession/network-pairs.js'
 import type { SourceEntry } from './types.js'
 
 export type ListedNetwork = {
-  readonly cidr: Cidr
+  readonly cidr: HostCidr
   readonly text: string
   readonly gateway: string | null
   readonly cloudId: string | null
@@ -82,9 +85,9 @@ export class ListedPlaces {
   *read(): Generator<null> {
     const { rows } = this
     for (const [, row] of rows.ofType('network')) {
-      const { vrf: name, cidr: text, gateway, customFields } = row.item as NetworkItem
+      const { vrf: name, cidr: text, gateway, customFields, allUsable } = row.item as NetworkItem
       const vrf = this.vrfs.nameHere(name)
-      const cidr = cidrFrom(text)
+      const cidr = { ...cidrFrom(text), ...(allUsable && { allUsable }) }
       const cloudId = cloudIdOf(customFields)
       this.#networkSpans.add(vrf, spanOfCidr(cidr), { cidr, text, gateway, cloudId })
       if (this.networks.refused.whyNotMade(vrf, text) === null) this.#networkRows.add(vrf, cidr)
@@ -155,6 +158,19 @@ export class ListedPlaces {
       this.#ranges.overlapping(vrf, span).length > 0 ||
       this.#reservedSpans.overlapping(vrf, span).length > 0
     )
+  }
+
+  /** The addresses in the span that a new network cannot give to a host, and that have no row. */
+  edgesIn(vrf: string, span: Span): bigint[] {
+    const { state, refused } = this.networks
+    const edges = this.#networkSpans.overlapping(vrf, span).flatMap(({ cidr, text }) => {
+      const unusable = withoutRanges(networkRange(cidr), [usableRange(cidr)])
+      const values = unusable.filter(one => rangeContains(span, one)).map(({ first }) => first)
+      const isNew = values.length > 0 && state.network(vrf, text) === null
+      return isNew && refused.whyNotMade(vrf, text) === null ? values : []
+    })
+    const hasRow = (value: bigint) => this.hasRowIn(vrf, { ...span, first: value, last: value })
+    return [...new Set(edges)].filter(value => !hasRow(value))
   }
 
   /** The rows of the networks around and inside the CIDR, each before those inside it. */

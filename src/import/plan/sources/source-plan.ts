@@ -176,6 +176,11 @@ export class SourcePlan {
     for (const { entry, command, why } of this.#marks.values())
       yield rowOf(entry, { result: 'change', reason: [why], step: { phase: 'source', command } })
     this.networkSuccession?.finish()
+    for (const edge of this.addressSuccession?.edges ?? []) {
+      const command = { type: 'source.clear', vrf: edge.vrf, ip: shownAs(edge).value } as const
+      const reason = [clause('row-edge-of-network')]
+      yield rowOf(edge, { result: 'remove', reason, step: { phase: 'source', command } })
+    }
     for (const rest of this.addressSuccession?.finish() ?? []) {
       const { family, first, last } = rest.stored
       const ends = { first: formatAddress(family, first), last: formatAddress(family, last) }
@@ -247,7 +252,7 @@ export class SourcePlan {
     if (!isCovered && this.#listed.mayBeLeftOut(entry)) return 'stays'
     if (this.#handOver(entry)) return 'stays'
     const isBlock = kind === 'allocation' && stored.kind === 'block'
-    if (succession && isCovered && !isBlock) {
+    if (kind !== 'network' && !isBlock && succession?.isInTheWay(entry)) {
       succession.giveWay(entry)
       return 'listed'
     }

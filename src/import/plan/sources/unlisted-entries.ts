@@ -1,14 +1,16 @@
 // Plans the entries of a source that its listing no longer has in any form: they become missing, or are removed.
 import {
   type Cidr,
+  FOLLOW_VERSION,
   formatCidr,
   type ImportCommand,
   networkRange,
   rangesOverlap,
 } from '../../../ledger/index.js'
 import { timestamp } from '../../../lib/index.js'
+import { addressFrom } from '../../address-from.js'
 import { type Clause, clause } from '../../clauses/clause.js'
-import type { NetworkPlanner } from '../networks/networks.js'
+import { mayBeGateway, type NetworkPlanner } from '../networks/networks.js'
 import type { PlannedRow, Step } from '../types.js'
 import type { Verdict } from '../verdict.js'
 import { rowOf, spanOfEntry, stepOn } from './entry-rows.js'
@@ -47,7 +49,7 @@ export class UnlistedEntries {
     const whyNot =
       this.networks.refused.whyNotRemoved(entry.kind, entry.stored.id) ??
       (cidr && this.#refusedNetworkAt(entry.vrf, cidr))
-    if (this.isDue(entry) && whyNot === null) {
+    if ((this.isDue(entry) || this.#hasGatewayOfOuter(entry)) && whyNot === null) {
       this.remove(entry, this.#since(entry))
       if (cidr !== null) this.#prunedCidrs.add(entry.vrf, spanOfEntry(entry), entry)
       return
@@ -94,6 +96,18 @@ export class UnlistedEntries {
       const isDeferred = step !== null && verdict.result === 'remove' && isLate(entry)
       yield rowOf(entry, isDeferred ? { ...verdict, step: { ...step, phase: 'scope' } } : verdict)
     }
+  }
+
+  /** Such a network gives way at once. That frees nothing, because the listed network around it gets its addresses. */
+  #hasGatewayOfOuter({ kind, vrf, stored }: SourceEntry): boolean {
+    if (kind !== 'network' || this.terms.version < FOLLOW_VERSION) return false
+    const isInside = (ip: string): boolean => mayBeGateway(addressFrom(ip), stored)
+    return this.listed
+      .networksAt(vrf, stored)
+      .some(
+        ({ cidr, gateway }) =>
+          cidr.prefixLength < stored.prefixLength && gateway !== null && isInside(gateway),
+      )
   }
 
   /** A refused network may be this entry in another size, so its addresses are still in use. */

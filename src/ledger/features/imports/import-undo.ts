@@ -34,7 +34,7 @@ import { undoRemoval } from '../sources/removal-undo.js'
 import type { SourceUndo } from '../sources/steps.js'
 import { undoResize } from '../sources/succession/resizing.js'
 import { returnPredecessors } from '../sources/succession/returning.js'
-import type { ResizeUndo } from '../sources/succession/steps.js'
+import type { ClearUndo, ResizeUndo } from '../sources/succession/steps.js'
 import { giveBack, revisionAsLeft, undoNetwork } from './give-back.js'
 import { refuseUngrantedStep } from './grants.js'
 import { applyEdit } from './import-edits.js'
@@ -42,7 +42,7 @@ import { freeMentioned } from './import-kept.js'
 import { undoCommandFor } from './previous-values.js'
 import type { RowUndoRecord } from './steps.js'
 
-type PlainUndoRecord = Exclude<RowUndoRecord, SourceUndo | ResizeUndo>
+type PlainUndoRecord = Exclude<RowUndoRecord, SourceUndo | ResizeUndo | ClearUndo>
 
 /** These refusals mean that the entity is already gone, which counts as success. */
 const gone: ReadonlySet<Refusal['code']> = new Set([
@@ -89,10 +89,10 @@ function undoStep(
     return refused?.refusal ?? null
   }
   context.isSparedByUndo = ({ revision }) => revision < importedAt
-  const undo = (): Refusal | null =>
-    'resized' in undoRecord
-      ? (undoResize(context, undoRecord, uid)?.refusal ?? null)
-      : undoPlainStep(context, undoRecord, uid, importedAt)
+  const undo = (): Refusal | null => {
+    if ('resized' in undoRecord) return undoResize(context, undoRecord, uid)?.refusal ?? null
+    return 'cleared' in undoRecord ? null : undoPlainStep(context, undoRecord, uid, importedAt)
+  }
   const isSuccession = 'resized' in undoRecord || undoRecord.took?.some(isPredecessor)
   let refusal: Refusal | null = null
   if (!isSuccession) refusal = undo()

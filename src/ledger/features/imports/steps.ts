@@ -32,6 +32,7 @@ import type { DnsRecord } from '../dns/entities.js'
 import type { ReservationChanges } from '../reservations/commands.js'
 import { isSourceStep, type SourceStep, type SourceUndo } from '../sources/steps.js'
 import {
+  type ClearUndo,
   isSuccessionStep,
   type ResizeUndo,
   type SuccessionStep,
@@ -293,6 +294,7 @@ export type UndoRecord = {
   | { readonly released: number }
   | SourceUndo
   | ResizeUndo
+  | ClearUndo
 )
 export type RowUndoRecord = UndoRecord & {
   readonly row: number

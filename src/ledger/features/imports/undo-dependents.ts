@@ -7,6 +7,7 @@
 import { keeperOf, keptIn } from '../../core/claims/import-reservations.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Network } from '../../core/entities.js'
+import { isPredecessor } from '../../core/taken.js'
 import {
   STAYING_RESERVATIONS_VERSION,
   UNDO_RESERVATIONS_VERSION,
@@ -160,7 +161,8 @@ export class Deferrals {
 
   #networkOf(record: RowUndoRecord): Network | undefined {
     const { space, rows, version } = this.context
-    if (!('made' in record)) return undefined
+    // The earlier steps of a source can be undone only after this one has brought back what it replaced.
+    if (!('made' in record) || record.took?.some(isPredecessor)) return undefined
     if (record.made === 'scope') return space.node(record.id)?.network
     if (record.made === 'reservation' && version >= STAYING_RESERVATIONS_VERSION) {
       const found = rows.reservation(record.id)

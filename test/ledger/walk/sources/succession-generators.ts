@@ -59,6 +59,7 @@ export const successionGenerators = {
     const cidr = formatCidr({ family, first: (first >> hostBits) << hostBits, prefixLength })
     return { id, cidr, edit: { set: draw.some({ description: 'resized', gateway: null }) } }
   },
+  'source.clear': placeOf,
   'source.remove-rest': (draw: Draw): Fields<RemoveRestStep> => {
     const rests = draw.allocations().filter(one => one.missingSinceMs !== undefined)
     const rest = draw.existing(rests)

@@ -245,7 +245,7 @@ export function presentFindings(
 /** The result of a row that has a step of this type. */
 function plannedAs(type: ImportCommand['type']): RowResult {
   if (type === 'source.mark-missing') return 'missing'
-  if (type === 'source.remove' || type === 'source.remove-rest') return 'remove'
+  if (type.startsWith('source.remove') || type === 'source.clear') return 'remove'
   const isMark = type.startsWith('source.') || type === 'reservation.mark-cloud'
   return isMark || type.endsWith('.update') ? 'change' : 'add'
 }

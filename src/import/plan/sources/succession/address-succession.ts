@@ -43,6 +43,8 @@ const ENTRIES_NAMED_MAX = 3
 const HOLDS_MAX = 1000
 
 export class AddressSuccession {
+  /** The addresses that must be free before the new networks can be created. */
+  readonly edges: AllocationEntry[] = []
   /** By the `placeKey` of the destination. */
   readonly #moves = new Map<string, PlannedMove>()
   readonly #movingIds = new Set<number>()
@@ -72,7 +74,7 @@ export class AddressSuccession {
     rankMoves(moves)
     for (const [place, move] of moves) {
       const entry = entryOf(move)
-      const keepsPlace = !isDue(entry) || this.listed.covers(move.vrf, move.stored)
+      const keepsPlace = !isDue(entry) || this.isInTheWay(entry)
       this.#moves.set(place, { ...move, keepsPlace, isPlanned: false })
       this.#movingIds.add(move.stored.id)
       this.giveWay(entry)
@@ -104,8 +106,15 @@ export class AddressSuccession {
     return this.#moves.has(place) || this.#blocked.has(place) || likenessOf(stored, row) === 'other'
   }
 
+  /** Whether a row or the edge of a new network needs an address of the entry. */
+  isInTheWay(entry: SourceEntry): boolean {
+    return this.listed.covers(entry.vrf, spanOfEntry(entry)) || this.#edgesOf(entry).length > 0
+  }
+
   giveWay(entry: SourceEntry): void {
-    const yielding = { entry, taken: [] }
+    const edges = this.#edgesOf(entry)
+    this.edges.push(...edges)
+    const yielding = { entry, taken: edges.map(spanOfEntry) }
     const { released, cancelled } = this.networks
     const hidden = entry.kind === 'allocation' ? released : cancelled
     hidden.add(entry.stored.id)
@@ -241,6 +250,15 @@ export class AddressSuccession {
         .filter(rest => !this.listed.hasRowIn(vrf, rest))
         .map(rest => entryOf({ vrf, stored: rest }))
     })
+  }
+
+  #edgesOf({ kind, vrf, stored }: SourceEntry): AllocationEntry[] {
+    if (kind !== 'allocation' || stored.kind === 'block') return []
+    return this.listed
+      .edgesIn(vrf, stored)
+      .map(value =>
+        entryOf({ vrf, stored: { ...stored, kind: 'address', first: value, last: value } }),
+      )
   }
 
   /** Somebody else has given the host its new address already, so the old one is only unlisted. */

@@ -6,6 +6,7 @@ import {
   gatewayOf,
   type Network,
   networkRange,
+  withoutDhcpFields,
 } from '../../../../ledger/index.js'
 import { keyOfTag } from '../../../cells/field-limits.js'
 import type { Compared, Fields, NetworkItem } from '../../../rows.js'
@@ -105,7 +106,7 @@ export function inheriting(item: NetworkItem, stored: Network): NetworkItem {
     location: item.location ?? subnet?.location ?? null,
     holdHours: item.holdHours ?? stored.holdHours,
     tags: withInheritedTags(item, stored.tags),
-    customFields: { ...subnet?.customFields, ...item.customFields },
+    customFields: { ...withoutDhcpFields(subnet?.customFields ?? {}), ...item.customFields },
   }
 }
 

@@ -44,13 +44,16 @@ export type RemoveRestStep = {
   readonly first: string
   readonly last: string
 }
-export type SuccessionStep = ReplaceStep | MoveStep | ResizeStep | RemoveRestStep
+/** Takes an address out of whatever the source has there, because it is the first or last one of a new network. */
+export type ClearStep = { readonly type: 'source.clear'; readonly vrf: string; readonly ip: string }
+export type SuccessionStep = ReplaceStep | MoveStep | ResizeStep | RemoveRestStep | ClearStep
 
 const successionTypes: ReadonlySet<string> = new Set<SuccessionStep['type']>([
   'source.replace',
   'source.move',
   'source.resize',
   'source.remove-rest',
+  'source.clear',
 ])
 
 export function isSuccessionStep(step: { readonly type: string }): step is SuccessionStep {
@@ -62,3 +65,5 @@ export type ResizeUndo = {
   /** Set if zones followed the network, so that they return with it. */
   readonly hasCarriedZones?: true
 }
+/** The undo only brings back what the step took. */
+export type ClearUndo = { readonly cleared: true }

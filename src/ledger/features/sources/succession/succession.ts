@@ -14,7 +14,7 @@ import { claimsAt, clearPlace } from './clearing.js'
 import { moveOwnHost } from './host-moves.js'
 import { isPlaceholder } from './placeholders.js'
 import { resizeOwnNetwork } from './resizing.js'
-import type { RemoveRestStep, ReplaceStep, SuccessionStep } from './steps.js'
+import type { ClearStep, ClearUndo, RemoveRestStep, ReplaceStep, SuccessionStep } from './steps.js'
 
 type Create = (step: ClaimStep | ReserveStep) => StepOutcome
 
@@ -42,7 +42,11 @@ function run(context: CommandContext, step: SuccessionStep, create: Create): Ste
     return { decision, undoRecord: host ? { revision, made: 'allocation', id: host.id } : null }
   }
   const undo =
-    step.type === 'source.resize' ? resizeOwnNetwork(context, step) : removeRest(context, step)
+    step.type === 'source.resize'
+      ? resizeOwnNetwork(context, step)
+      : step.type === 'source.clear'
+        ? clear(context, step)
+        : removeRest(context, step)
   if (isFailure(undo)) return refusedAs(undo)
   const undoRecord: UndoRecord | null = undo && { revision, ...undo }
   return { decision: done(), undoRecord }
@@ -60,6 +64,14 @@ function replace(context: CommandContext, { step, ...clearing }: ReplaceStep, cr
   const details = { ...EMPTY_DETAILS, mac: parseMac(mac ?? ''), otherMacs: otherMacs ?? [] }
   const refused = clearPlace(context, { ...span, vrf: step.vrf, successor: { details } }, clearing)
   return refused === null ? create(step) : refusedAs(refused)
+}
+
+function clear(context: CommandContext, { vrf, ip }: ClearStep): ClearUndo | Refused | null {
+  const span = spanOfCreation({ type: 'allocation.create', vrf, place: { ip } })
+  if (span === null) return invalid('ip', ip, 'is no address')
+  const { changesMade } = context
+  const refused = clearPlace(context, { ...span, vrf, successor: { details: null } }, {})
+  return refused ?? (context.changesMade > changesMade ? { cleared: true } : null)
 }
 
 /** The addresses that the step takes; null if they are not valid. */

@@ -82,6 +82,7 @@ export async function stayingRowsOf(
 function effectOf(record: UndoRecord): [Effect, kind: string] | null {
   if ('marked' in record) return ['reverted', record.marked.kind]
   if ('resized' in record) return ['reverted', 'network']
+  if ('cleared' in record) return ['restored', 'allocation']
   if ('removed' in record) return ['restored', record.removed]
   if ('released' in record) return ['restored', 'allocation']
   if ('deleted' in record) return ['restored', 'record']

@@ -71,6 +71,8 @@ export function freedAddresses({ run, before }: Situation, now: Snapshot): strin
   return listing.flatMap(row =>
     addressesOf(row)
       .filter(address => before.isTaken(address) && !now.isTaken(address))
+      // A former gateway is reserved, although the export does not show that.
+      .filter(address => !(before.isGateway(address) && now.kept.has(address)))
       .map(address => `${ip(address)} of ${rowText(row)} is no longer taken`),
   )
 }
@@ -255,6 +257,8 @@ export function differencesFromImport(result: Result, imported: Snapshot): strin
   const keptNetworks = after.entries.filter(isKeptForOthers)
   const isCompared = (one: Seen): boolean => {
     if (one.kind === 'hold' || isManual(one) || isShared(one) || isKeptForOthers(one)) return false
+    // A run that had to refuse a network has allocated its router, which stays as the gateway's host.
+    if (one.fields.description === 'Gateway' && after.isGateway(one.first)) return false
     return one.kind === 'network' || !isAroundManual(one)
   }
   const textOf = (one: Seen): string => {

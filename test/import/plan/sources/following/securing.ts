@@ -3,6 +3,7 @@ import {
   addressesIn,
   addressRowsOf,
   at,
+  CONTAINER,
   contains,
   type HostRow,
   isBlank,
@@ -88,7 +89,13 @@ function isEqual(one: Row, other: Row): boolean {
   return one.kind !== 'range' && JSON.stringify(one) === JSON.stringify(other)
 }
 
-function isNetworkBlocked(row: NetworkRow, { run, before, otherListing }: Situation): boolean {
+function isNetworkBlocked(row: NetworkRow, situation: Situation): boolean {
+  const { run, before, otherListing, grants } = situation
+  // A new network adopts the holds in its space, which a member may not take from the container.
+  const isMember = !grants.some(grant => contains(grant, CONTAINER))
+  const isNew = !before.networks.some(one => isSameSpan(one, row))
+  const hasHolds = before.contents.some(one => one.kind === 'hold' && overlaps(one, row))
+  if (isMember && isNew && hasHolds) return true
   const isForeign = (one: Seen): boolean =>
     isManual(one) || one.kind === 'hold' || (one.source !== null && one.source !== run.source)
   const foreign = [...before.contents.filter(isForeign), ...addressRowsOf(otherListing)]

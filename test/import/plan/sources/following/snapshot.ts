@@ -27,7 +27,7 @@ export class Snapshot {
   /** @param kept the addresses of import reservations, which an export lacks */
   constructor(
     readonly entries: readonly Seen[],
-    private readonly kept: ReadonlySet<number> = new Set(),
+    readonly kept: ReadonlySet<number> = new Set(),
   ) {
     this.networks = entries.filter(one => one.kind === 'network' && !isSameSpan(one, CONTAINER))
     this.contents = entries.filter(one => one.kind !== 'network')
