@@ -104,8 +104,10 @@ export class RangeRows {
       ? ownPieces.map(piece => cutAroundOthers(this.networks, vrf, item, piece, network))
       : null
     const pieces = cuts?.flatMap(cut => cut.pieces) ?? ownPieces
+    const skipped = cuts?.flatMap(cut => cut.others) ?? []
+    for (const holder of skipped) this.merger.source?.noteCovered(vrf, holder)
     // A DHCP server skips an address that is in use, so only other ranges are in conflict with it.
-    const others = isScopeItem(item) ? [] : (cuts?.flatMap(cut => cut.others) ?? [])
+    const others = isScopeItem(item) ? [] : skipped
     for (const other of others) yield this.#obstacleRow(wanted, item, other)
     if (pieces.length + others.length === 0)
       yield plannedRow(

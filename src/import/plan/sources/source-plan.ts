@@ -22,7 +22,7 @@ import type { KeptAddress } from '../addresses/mentions.js'
 import { isReservedForCloud } from '../networks/cloud-networks.js'
 import { cidrFrom, type NetworkPlanner } from '../networks/networks.js'
 import type { VrfPlanner } from '../networks/vrfs.js'
-import type { PlannedRow } from '../types.js'
+import type { Holder, PlannedRow } from '../types.js'
 import { refused, type Verdict, withFirstStep } from '../verdict.js'
 import { entryName, rowOf, shownAs, spanOfEntry, stepOn } from './entry-rows.js'
 import { type Matches, requireEnoughMatches } from './guards.js'
@@ -129,6 +129,14 @@ export class SourcePlan {
     const command = stepOn('source.adopt', entry)
     this.#marks.set(keyOfEntry(entry), { entry, command, why: clause('row-adopted') })
     return true
+  }
+
+  /** A range covers another owner's entry. If that owner drops it, the source takes it over, so that it is never free. */
+  noteCovered(vrf: string, holder: Holder): void {
+    if (holder.kind === 'allocation')
+      this.terms.noteListed({ kind: 'allocation', vrf, stored: holder.allocation })
+    if (holder.kind === 'reservation')
+      this.terms.noteListed({ kind: 'reservation', vrf, stored: holder.reservation })
   }
 
   owns({ sourceId }: SourceEntry['stored']): boolean {

@@ -262,7 +262,8 @@ export function differencesFromImport(result: Result, imported: Snapshot): strin
     return one.kind === 'network' || !isAroundManual(one)
   }
   const textOf = (one: Seen): string => {
-    if (one.kind === 'network') return seenText(one, 'hold_hours')
+    // The reader of a DHCP server's configuration gives a lease time only to a subnet that has addresses.
+    if (one.kind === 'network') return seenText(one, 'hold_hours', 'custom_fields')
     const row = rows.find(listed => listed.kind !== 'range' && isSameSpan(listed, one))
     const isInKept = keptNetworks.some(network => contains(network, one))
     const ofNetwork = isInKept ? ['network', 'custom_fields'] : []

@@ -106,7 +106,7 @@ function isNetworkBlocked(row: NetworkRow, situation: Situation): boolean {
   const replaced = before.networks.filter(one => overlaps(one, row) && !isSameSpan(one, row))
   if (replaced.some(isForeign)) return true
   // A single network can grow around anything. Other changes of shape may be unable to place what others have in it.
-  const isGrowth = replaced.length === 1 && replaced.every(one => contains(row, one))
+  const isGrowth = isNew && replaced.length === 1 && replaced.every(one => contains(row, one))
   return !isGrowth && replaced.some(old => foreign.some(one => overlaps(old, one)))
 }
 
