@@ -144,7 +144,8 @@ export class AddressSuccession {
     const blocked = this.#blocked.size === 0 ? null : this.#blocked.get(placeOfHost(entry))
     if (blocked) return blocked
     if (this.isPinned(entry)) return clause('row-host-cannot-leave', { host: entryName(entry) })
-    if (isOwned || !isAnotherHost(stored, item)) return null
+    const isInScope = isImportedScope(stored) && !isScopeItem(item)
+    if (isOwned || !(isInScope || isAnotherHost(stored, item))) return null
     // A source that adopts an allocation takes it as the row's host, unless its MAC address says otherwise.
     if (mayAdopt && likenessOf(stored, item) === 'renamed') return null
     return clause('row-other-host', { host: entryName(entry) })

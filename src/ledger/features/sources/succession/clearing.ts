@@ -32,7 +32,7 @@ export function claimsAt(context: CommandContext, place: Span & { vrf: string })
   const { family, first, last } = place
   const vrf = context.vrfs.named(place.vrf)
   const node = vrf && nodeAtAddress(context.space, vrf.id, { family, value: first })
-  if (node === null || node.space.isFree(first, last)) return []
+  if (node === null || first > last || node.space.isFree(first, last)) return []
   return context.rows.claimsIn(node.network.id, first, last, COMMAND_ROWS_MAX + 1)
 }
 

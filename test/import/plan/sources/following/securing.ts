@@ -33,7 +33,12 @@ export type Situation = {
 /** The entry may belong to anybody. */
 export function isSecured(row: Row, listing: Listing, now: Snapshot): boolean {
   if (row.kind === 'network') return now.networks.some(one => isSameSpan(one, row))
-  if (row.kind === 'host') return !row.isBlank && isSameHost(row, now.hostAt(row.first))
+  if (row.kind === 'host') {
+    const host = now.hostAt(row.first)
+    // Nothing tells that an address without a name is not this host, as in a listing that has only addresses.
+    const mayBeHost = host !== undefined && isRangePiece(host) && !isOfDhcp(host)
+    return !row.isBlank && (mayBeHost || isSameHost(row, host))
+  }
   if (row.kind === 'reservation') return now.at(row.first).some(one => one.kind === 'reservation')
   const singles = addressRowsOf(listing).filter(({ kind }) => kind !== 'range')
   const isHole = (address: number): boolean =>
