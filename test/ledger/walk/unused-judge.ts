@@ -31,6 +31,7 @@ const NAMING_FIELD = /^(ip|address|first|cidr|gateway)$/
 const NAMED_ELSEWHERE: { readonly [Type in Command['type']]?: string } = {
   'import.advance': 'the stored steps name every address',
   'deletion.undo': 'it restores what the deletion removed',
+  'merge.undo': 'it restores the networks that were merged',
   'network.split': 'the parts follow from the network',
   'network.merge': 'the result follows from the networks',
 }
@@ -41,7 +42,10 @@ export function watchChoices(
   reads: Reads,
   { command, version, timeMs }: Step,
 ): (changes: readonly Change[]) => void {
-  if (version < UNUSED_CHOICE_VERSION || command.type in NAMED_ELSEWHERE) return () => {}
+  const isUndoOfMerge =
+    command.type === 'transaction' && command.steps.some(({ type }) => type === 'merge.undo')
+  if (version < UNUSED_CHOICE_VERSION || command.type in NAMED_ELSEWHERE || isUndoOfMerge)
+    return () => {}
   const references = referencesIn(reads)
   const claims = claimsIn(reads)
   const seen = seenIn(ledger, reads, clusterTimeAt(reads, timeMs))

@@ -64,7 +64,6 @@ function keyOf(command: ImportCommand, facet: Facet | undefined): string | null 
     return `${facet ?? 'network'} ${command.vrf} ${command.cidr}`
   if (command.type === 'source.remove') return `remove ${command.kind} ${command.id}`
   if (command.type === 'source.resize') return `resize ${command.id}`
-  // Another row can depend on a move only if the listing has the old address, which the step then keeps.
-  if (command.type === 'source.move' && command.keepsPlace) return `move ${command.id}`
+  if (command.type === 'source.move') return `move ${command.id}`
   return command.type === 'subnet.update' ? `edit ${command.id}` : null
 }

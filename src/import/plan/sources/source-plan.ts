@@ -260,11 +260,18 @@ export class SourcePlan {
     if (!isCovered && this.#listed.mayBeLeftOut(entry)) return 'stays'
     if (this.#handOver(entry)) return 'stays'
     const isBlock = kind === 'allocation' && stored.kind === 'block'
+    const isAtRouter =
+      kind === 'reservation' && isCovered && !this.#listed.hasRowIn(vrf, spanOfEntry(entry))
+    // A reserved address cannot become a gateway, so the reservation ends before the networks are edited.
+    if (succession && isAtRouter) {
+      this.#unlisted.remove(entry, clause('row-router'))
+      return 'listed'
+    }
     if (kind !== 'network' && !isBlock && succession?.isInTheWay(entry)) {
       succession.giveWay(entry)
       return 'listed'
     }
-    this.#unlisted.plan(entry)
+    this.#unlisted.plan(entry, kind === 'network' ? succession?.whyNeeded(entry) : null)
     return 'missing'
   }
 

@@ -42,11 +42,13 @@ export class UnlistedEntries {
     return pruneAfterMs !== null && this.isComplete && missingMs >= pruneAfterMs
   }
 
-  plan(entry: SourceEntry): void {
+  /** @param whyNeeded keeps the entry from being removed */
+  plan(entry: SourceEntry, whyNeeded: Clause | null = null): void {
     const isMarked = entry.stored.missingSinceMs !== undefined
     if (!isMarked && !this.isComplete) return
     const cidr = cidrOf(entry)
     const whyNot =
+      whyNeeded ??
       this.networks.refused.whyNotRemoved(entry.kind, entry.stored.id) ??
       (cidr && this.#refusedNetworkAt(entry.vrf, cidr))
     if ((this.isDue(entry) || this.#hasGatewayOfOuter(entry)) && whyNot === null) {

@@ -52,6 +52,7 @@ export class AddressSuccession {
   readonly #blocked = new Map<string, Clause>()
   /** The hosts that must keep their addresses, because their own rows are refused. */
   readonly #pinnedIds = new Set<number>()
+  readonly #pinned = new SpanIndex<AllocationEntry>()
   readonly #yielding = new SpanIndex<Yielding>()
   readonly #ranges: Yielding[] = []
 
@@ -90,8 +91,18 @@ export class AddressSuccession {
     return kind === 'allocation' && this.#pinnedIds.has(stored.id)
   }
 
-  pin({ kind, stored }: SourceEntry): void {
-    if (kind === 'allocation') this.#pinnedIds.add(stored.id)
+  pin(entry: SourceEntry): void {
+    if (entry.kind !== 'allocation') return
+    this.#pinnedIds.add(entry.stored.id)
+    this.#pinned.add(entry.vrf, entry.stored, entry)
+  }
+
+  /** Why the network is still needed by a host that cannot leave it; null if there is none. */
+  whyNeeded(network: SourceEntry): Clause | null {
+    const host = this.#pinned
+      .overlapping(network.vrf, spanOfEntry(network))
+      .find(({ stored }) => stored.networkId === network.stored.id)
+    return host ? clause('row-host-cannot-leave', { host: entryName(host) }) : null
   }
 
   /** Whether the row at the host's address describes another one, so that nothing may carry over. */
@@ -236,12 +247,9 @@ export class AddressSuccession {
 
   /** Call it after the last row. @returns the unlisted parts that remain of ranges which rows have cut */
   finish(): AllocationEntry[] {
-    for (const move of this.#moves.values()) {
-      const isLeftWithoutAddress =
-        !move.isPlanned &&
-        this.#yielding.overlapping(move.vrf, move.stored).some(({ taken }) => taken.length > 0)
-      if (isLeftWithoutAddress) this.networks.refused.keepHost(move.stored.id)
-    }
+    // Other rows may have been planned on the assumption that the host leaves.
+    for (const { isPlanned, stored } of this.#moves.values())
+      if (!isPlanned) this.networks.refused.keepHost(stored.id)
     return this.#ranges.flatMap(({ entry, taken }) => {
       const { vrf, stored } = entry as AllocationEntry
       return (taken.length === 0 ? [] : withoutRanges(stored, taken))
@@ -281,7 +289,7 @@ export class AddressSuccession {
       let place = destination
       for (let move = moves.get(place); move !== undefined; move = moves.get(place)) {
         moves.delete(place)
-        this.#pinnedIds.add(move.stored.id)
+        this.pin(entryOf(move))
         why = this.networks.refused.whyNotMoved(move.stored.id) ?? why
         if (why !== null) this.#blocked.set(place, why)
         why = clause('row-host-cannot-leave', { host: entryName(entryOf(move)) })

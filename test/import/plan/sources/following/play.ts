@@ -126,7 +126,7 @@ class Player {
     if (preview.uid === null) return preview
     const lookBetweenBatches = async (): Promise<void> => {
       if (this.#isOpen('frees-midway'))
-        this.#judge('frees-midway', freedAddresses(situation, await this.site.snapshot()))
+        this.#judge('frees-midway', freedAddresses(situation, await this.site.snapshot(), true))
     }
     const applied = await this.site.finish(preview.uid, 'import.apply', lookBetweenBatches)
     const expected = ['applied', ...preview.rows]

@@ -59,10 +59,18 @@ export const resultRules: readonly (readonly [Rule, (result: Result) => string[]
 ]
 
 /** A listing also names its gateways, and the source's hosts whose rows have lost their addresses. */
-export function freedAddresses({ run, before }: Situation, now: Snapshot): string[] {
+export function freedAddresses(
+  { run, before }: Situation,
+  now: Snapshot,
+  isMidway = false,
+): string[] {
   const { listing, source } = run
   const addressesOf = (row: Row): number[] => {
-    if (row.kind === 'network') return row.gateway === null ? [] : [row.gateway]
+    if (row.kind === 'network') {
+      // A gateway that another owner's network lacks is allocated as a router, after the networks have been deleted.
+      const isLate = before.networks.some(one => isSameSpan(one, row) && one.source !== source)
+      return row.gateway === null || (isMidway && isLate) ? [] : [row.gateway]
+    }
     if (row.kind !== 'host' || !row.isBlank) return addressesIn(row)
     const named = before.contents.filter(one => one.fields.hostname === row.hostname)
     const isUnique = hostsOf(listing).filter(one => one.hostname === row.hostname).length === 1
