@@ -52,6 +52,8 @@ export type Compared = {
   readonly own?: OwnRow
   /** The file gives the status "active", which is stored as the lack of a status tag. */
   readonly isActive?: true
+  /** The planner adds the stored tags that the row's source wrote earlier, and that the row no longer has. */
+  readonly staleTags?: readonly string[]
 }
 
 /** As a table names them. The planner finds their tags. */

@@ -81,7 +81,8 @@ export class Comparison {
     for (const old of here) {
       const [key, other] = [keyOfTag(old), wanted.get(keyOfTag(old))]
       const isDenied = this.item.isActive && key === 'status' && old !== IMPORTED_TAG
-      const differs = other === undefined ? subject.isWhole || isDenied : other !== old
+      const isGone = subject.isWhole || isDenied || this.item.staleTags?.includes(old)
+      const differs = other === undefined ? isGone : other !== old
       const tag = differs && this.#decide(subject, 'tags', old, other, key) ? other : old
       if (tag !== undefined) tags.push(tag)
       wanted.delete(key)

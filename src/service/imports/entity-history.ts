@@ -15,7 +15,7 @@ export class EntityHistory {
 
   /** A host that has moved brought its fields along, so its former allocations count too. */
   authorsOf(stored: Allocation): FieldAuthors {
-    const authors = new Map<string, 'import' | 'person'>()
+    const authors = new Map<string, 'source' | 'person'>()
     const current = valuesIn(allocationImage(stored))
     let host: Allocation | null = stored
     let { revision } = stored
@@ -33,7 +33,7 @@ export class EntityHistory {
         for (const [key, value] of valuesIn(change.after)) {
           const isWritten = before.get(key) !== value && current.get(key) === value
           if (isWritten && !authors.has(key))
-            authors.set(key, agent.startsWith('import ') ? 'import' : 'person')
+            authors.set(key, this.#isOfSource(change) ? 'source' : 'person')
         }
       }
       host = isTraced && formerId !== undefined ? this.reads.allocation(formerId) : null
@@ -49,6 +49,12 @@ export class EntityHistory {
       .filter(({ revision }) => revision > sinceRevision)
       .flatMap(({ before }) => (typeof before?.name === 'string' ? before.name : []))
       .filter(name => name !== vrf.name)
+  }
+
+  /** An import without a source is a person's edit. The history of earlier releases tells that only for a creation. */
+  #isOfSource({ revision, before, after }: Change): boolean {
+    if (before === null) return after?.source_id !== undefined
+    return (this.reads.actions.of(revision)?.sourceName ?? null) !== null
   }
 
   /** From that revision backwards, as far as the history has them. Each change names the revision before it. */

@@ -89,9 +89,12 @@ export function allocationVerdict(
   const entry = { kind: 'allocation', vrf: site.vrf, stored } as const
   const whyTaken = row.type === 'address' && source?.whyTaken(entry, row)
   if (whyTaken) return refused(...whyTaken)
-  const verdict = editVerdict(anyMerger.forEntry(entry), site, stored, row)
-  if (row.type !== 'address' || !source?.owns(stored)) return verdict
-  return source.addressSuccession?.afterRename(verdict, stored, row) ?? verdict
+  const merger = anyMerger.forEntry(entry)
+  const succession = merger.isOfSource && source?.owns(stored) && source.addressSuccession
+  if (row.type !== 'address' || !succession) return editVerdict(merger, site, stored, row)
+  const staleTags = succession.staleTagsOf(stored, row)
+  const item = staleTags.length === 0 ? row : { ...row, staleTags }
+  return succession.afterRename(editVerdict(merger, site, stored, item), stored, row)
 }
 
 function editVerdict(merger: Merger, site: Site, stored: Allocation, row: ClaimItem): Verdict {

@@ -100,8 +100,7 @@ export class NetworkRows {
     const added = this.#planNew(vrf, inheriting(item, stored), row)
     const made = this.networks.findPlanned(vrf, item.cidr)
     if (made === null) return added
-    if (!isResized)
-      return withNote(added, clause('row-inherits-from', { cidr: formatCidr(stored) }))
+    if (!isResized) return succession.following(stored, made, added)
     const edited = this.update(vrf, { ...stored, ...cidrFrom(item.cidr) }, item)
     return succession.resizing(stored, made, edited)
   }

@@ -9,7 +9,7 @@ export type SourceEntry = { readonly vrf: string } & (
 )
 
 /** Who last wrote each field, by its name in the history, as in `owner`, `tags public` or `custom_fields rack`. */
-export type FieldAuthors = ReadonlyMap<string, 'import' | 'person'>
+export type FieldAuthors = ReadonlyMap<string, 'source' | 'person'>
 
 export type SourceTerms = {
   readonly name: string

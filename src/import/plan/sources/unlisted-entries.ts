@@ -6,10 +6,12 @@ import {
   type ImportCommand,
   networkRange,
   rangesOverlap,
+  usableRange,
 } from '../../../ledger/index.js'
 import { timestamp } from '../../../lib/index.js'
 import { addressFrom } from '../../address-from.js'
 import { type Clause, clause } from '../../clauses/clause.js'
+import { withoutRanges } from '../addresses/ranges.js'
 import { mayBeGateway, type NetworkPlanner } from '../networks/networks.js'
 import type { PlannedRow, Step } from '../types.js'
 import type { Verdict } from '../verdict.js'
@@ -51,7 +53,7 @@ export class UnlistedEntries {
       whyNeeded ??
       this.networks.refused.whyNotRemoved(entry.kind, entry.stored.id) ??
       (cidr && this.#refusedNetworkAt(entry.vrf, cidr))
-    if ((this.isDue(entry) || this.#hasGatewayOfOuter(entry)) && whyNot === null) {
+    if ((this.isDue(entry) || this.#obstructsOuter(entry)) && whyNot === null) {
       this.remove(entry, this.#since(entry))
       if (cidr !== null) this.#prunedCidrs.add(entry.vrf, spanOfEntry(entry), entry)
       return
@@ -100,16 +102,23 @@ export class UnlistedEntries {
     }
   }
 
-  /** Such a network gives way at once. That frees nothing, because the listed network around it gets its addresses. */
-  #hasGatewayOfOuter({ kind, vrf, stored }: SourceEntry): boolean {
+  /**
+   * Whether a listed network around this one needs its addresses for a gateway, or its first or last address for a row.
+   * It then gives way at once, which frees nothing, because that network gets its addresses.
+   */
+  #obstructsOuter(entry: SourceEntry): boolean {
+    const { kind, vrf, stored } = entry
     if (kind !== 'network' || this.terms.version < FOLLOW_VERSION) return false
-    const isInside = (ip: string): boolean => mayBeGateway(addressFrom(ip), stored)
-    return this.listed
+    const outer = this.listed
       .networksAt(vrf, stored)
-      .some(
-        ({ cidr, gateway }) =>
-          cidr.prefixLength < stored.prefixLength && gateway !== null && isInside(gateway),
-      )
+      .filter(({ cidr }) => cidr.prefixLength < stored.prefixLength)
+    const { family } = stored
+    const edges = withoutRanges(networkRange(stored), [usableRange(stored)])
+    const hasRowAtEdge = edges.some(edge => this.listed.hasRowIn(vrf, { family, ...edge }))
+    return outer.some(
+      ({ gateway }) =>
+        hasRowAtEdge || (gateway !== null && mayBeGateway(addressFrom(gateway), stored)),
+    )
   }
 
   /** A refused network may be this entry in another size, so its addresses are still in use. */

@@ -29,7 +29,7 @@ import type { SourceEntry, SourceTerms } from '../types.js'
 import { isAnotherHost, likenessOf } from './host-identity.js'
 import { type Move, pairHosts, placeKey, placeOfHost, rankMoves } from './host-pairs.js'
 import { withInheritedTags } from './network-pairs.js'
-import { withoutFormerFields } from './renamed-hosts.js'
+import { staleTagsOf, withoutFormerFields } from './renamed-hosts.js'
 
 type AllocationEntry = Extract<SourceEntry, { kind: 'allocation' }>
 /** An entry that gives way, and the spans of the steps that take its addresses. */
@@ -67,8 +67,9 @@ export class AddressSuccession {
     const hosts = entries.filter(mayMove)
     if (hosts.length === 0) return
     const moves = yield* pairHosts(hosts, yield* this.listed.unsettledHostRows())
+    const ownPlaces = new Set(hosts.map(placeOfHost))
     for (const [place, move] of moves) {
-      if (this.#hasArrived(move)) moves.delete(place)
+      if (!ownPlaces.has(place) && this.#hasArrived(move)) moves.delete(place)
       yield null
     }
     this.#blockMoves(moves)
@@ -162,6 +163,12 @@ export class AddressSuccession {
     return clause('row-other-host', { host: entryName(entry) })
   }
 
+  /** A row without any tag counts as one whose key was removed, so its host keeps them. */
+  staleTagsOf(stored: Allocation, item: AddressItem): readonly string[] {
+    if (item.tags.length === 0) return []
+    return staleTagsOf(stored.tags, item, () => this.terms.authorsOf(stored))
+  }
+
   /** @param verdict that of a row which edits the source's own allocation */
   afterRename(verdict: Verdict, stored: Allocation, item: AddressItem): Verdict {
     // An allocation without a name or MAC address may have been a piece of a range.
@@ -183,13 +190,14 @@ export class AddressSuccession {
     const place = placeKey(vrf, { family: span.family, value: span.first })
     const blocked = host && this.#blocked.get(place)
     if (blocked) return refused(blocked)
-    const holds = this.#ownHoldsIn(vrf, span)
+    const yielding = this.#yielding.overlapping(vrf, span)
+    const isAllocated = host && yielding.some(({ entry }) => entry.kind === 'allocation')
+    const holds = isAllocated ? [] : this.#ownHoldsIn(vrf, span)
     const [held] = holds
     // The hold protects a released address from other hosts.
     if (host && held && likenessOf(held, host) !== 'same') return refused(takenAs.hold)
     const move = host && this.#moves.get(place)
     const returning = host && !move && held && mayReturn(held, this.terms.nowMs) ? held : null
-    const yielding = this.#yielding.overlapping(vrf, span)
     if (!move && holds.length + yielding.length === 0) return verdict
     const former = move ? move.stored : returning
     const edited = former && compare?.(former)

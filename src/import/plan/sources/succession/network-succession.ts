@@ -1,6 +1,7 @@
 // Decides which unlisted networks of a source are resized, and which only pass their fields on.
 import {
   formatCidr,
+  gatewayOf,
   type Network,
   networkRange,
   type ResizeStep,
@@ -12,7 +13,7 @@ import { withoutRanges } from '../../addresses/ranges.js'
 import type { NetworkPlanner, NewNetwork } from '../../networks/networks.js'
 import { networkStep } from '../../steps.js'
 import type { Step } from '../../types.js'
-import type { Verdict } from '../../verdict.js'
+import { type Verdict, withNote } from '../../verdict.js'
 import type { ListedNetwork, ListedPlaces } from '../listed-places.js'
 import type { SourceEntry } from '../types.js'
 import type { AddressSuccession } from './address-succession.js'
@@ -57,6 +58,19 @@ export class NetworkSuccession {
 
   predecessorOf(vrf: string, cidr: string): Predecessor | null {
     return this.#predecessors.get(`${vrf} ${cidr}`) ?? null
+  }
+
+  /** A new network cannot enclose a gateway other than its own, so the predecessor gives that up first. */
+  following(stored: Network, made: NewNetwork, added: Verdict): Verdict {
+    const gateway = gatewayOf(stored)
+    const isReplaced =
+      gateway !== null &&
+      rangeContains(networkRange(made.cidr), { first: gateway, last: gateway }) &&
+      gateway !== this.networks.gatewayOf({ cidr: made.cidr, made })
+    const edit = { type: 'subnet.update', id: stored.id, ifRevision: null, set: { gateway: null } }
+    // The step is not copied, because its command is a getter.
+    if (isReplaced && added.step) Object.assign(added.step, { first: [edit] })
+    return withNote(added, clause('row-inherits-from', { cidr: formatCidr(stored) }))
   }
 
   /** @param edited what the row says about the fields of `stored` */

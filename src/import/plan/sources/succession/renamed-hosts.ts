@@ -31,7 +31,7 @@ export function withoutFormerFields(
   const values = { ...stored.details, ...stored }
   for (const [field, name] of textFields) {
     const isStale = values[field] && item[field] === null && !(field in set)
-    if (!isStale || authors.get(name) !== 'import') continue
+    if (!isStale || authors.get(name) !== 'source') continue
     set[field] = null
     cleared(field, values[field])
   }
@@ -46,11 +46,8 @@ export function withoutFormerFields(
   const keepsExpiry = item.expiresMs !== null || authors.get('expires_at') === 'person'
   const endsExpiry = expiresMs !== null && !keepsExpiry && edit.expiresMs === undefined
   if (endsExpiry) cleared('expires', timestamp(expiresMs))
-  const listedKeys = new Set(item.tags.map(keyOfTag))
   const tags = set.tags ?? stored.tags
-  const staleTags = tags.filter(
-    tag => !listedKeys.has(keyOfTag(tag)) && authors.get(`tags ${tag}`) === 'import',
-  )
+  const staleTags = staleTagsOf(tags, item, () => authors)
   if (staleTags.length > 0) set.tags = tags.filter(tag => !staleTags.includes(tag))
   for (const tag of staleTags) cleared('tags', tag)
   for (const [name, value] of Object.entries(stored.details?.customFields ?? {})) {
@@ -58,7 +55,7 @@ export function withoutFormerFields(
       Object.hasOwn(one, name),
     )
     const isKept = isPlanned || name === 'nat_inside' || name === 'mask_length'
-    if (isKept || authors.get(`custom_fields ${name}`) !== 'import') continue
+    if (isKept || authors.get(`custom_fields ${name}`) !== 'source') continue
     set.customFields = { ...set.customFields, [name]: null }
     cleared(name, value)
   }
@@ -69,4 +66,22 @@ export function withoutFormerFields(
     changes: [...(verdict.changes ?? []), ...changes],
     step: { ...step, command },
   }
+}
+
+/**
+ * The tags that the source wrote, and that the row no longer has. A site may have changed with a move.
+ * @param authors reads the history, so it is called only if there is a candidate
+ */
+export function staleTagsOf(
+  tags: readonly string[],
+  item: AddressItem,
+  authors: () => FieldAuthors,
+): string[] {
+  const candidates = tags.filter(tag => {
+    const key = keyOfTag(tag)
+    return key !== 'site' && !item.tags.some(listed => keyOfTag(listed) === key)
+  })
+  if (candidates.length === 0) return candidates
+  const written = authors()
+  return candidates.filter(tag => written.get(`tags ${tag}`) === 'source')
 }

@@ -260,14 +260,24 @@ export function differencesFromImport(result: Result, imported: Snapshot): strin
   const isShared = (span: Span): boolean => other.some(one => overlaps(one, span))
   const isAroundManual = (span: Span): boolean =>
     rows.some(row => overlaps(row, span) && memory.wasManual(row))
+  const hasHold = (span: Span): boolean =>
+    after.contents.some(one => one.kind === 'hold' && overlaps(one, span))
+  // A range stays whole if a gateway is set inside it later, whereas a new range is cut around the gateway.
+  const isAroundGateway = (span: Span): boolean =>
+    rows.some(
+      row =>
+        row.kind === 'range' &&
+        overlaps(row, span) &&
+        addressesIn(row).some(one => after.isGateway(one)),
+    )
   const isKeptForOthers = (one: Seen): boolean =>
-    one.kind === 'network' && one.isMissing && memory.wasManual(one)
+    one.kind === 'network' && one.isMissing && (memory.wasManual(one) || hasHold(one))
   const keptNetworks = after.entries.filter(isKeptForOthers)
   const isCompared = (one: Seen): boolean => {
     if (one.kind === 'hold' || isManual(one) || isShared(one) || isKeptForOthers(one)) return false
     // A run that had to refuse a network has allocated its router, which stays as the gateway's host.
     if (one.fields.description === 'Gateway' && after.isGateway(one.first)) return false
-    return one.kind === 'network' || !isAroundManual(one)
+    return one.kind === 'network' || !(isAroundManual(one) || isAroundGateway(one))
   }
   const textOf = (one: Seen): string => {
     // The reader of a DHCP server's configuration gives a lease time only to a subnet that has addresses.
