@@ -262,9 +262,9 @@ export class SourcePlan {
     const isBlock = kind === 'allocation' && stored.kind === 'block'
     const isAtRouter =
       kind === 'reservation' && isCovered && !this.#listed.hasRowIn(vrf, spanOfEntry(entry))
-    // A reserved address cannot become a gateway, so the reservation ends before the networks are edited.
+    // A reserved address cannot become a gateway, so the router is allocated before the networks are edited.
     if (succession && isAtRouter) {
-      this.#unlisted.remove(entry, clause('row-router'))
+      this.#unlisted.replaceByRouter(entry)
       return 'listed'
     }
     if (kind !== 'network' && !isBlock && succession?.isInTheWay(entry)) {

@@ -26,7 +26,7 @@ import { entryName, spanOfEntry } from '../entry-rows.js'
 import type { ListedPlaces } from '../listed-places.js'
 import { SpanIndex } from '../span-index.js'
 import type { SourceEntry, SourceTerms } from '../types.js'
-import { isAnotherHost, likenessOf } from './host-identity.js'
+import { isAnotherHost, isOtherDevice, likenessOf } from './host-identity.js'
 import { type Move, pairHosts, placeKey, placeOfHost, rankMoves } from './host-pairs.js'
 import { withInheritedTags } from './network-pairs.js'
 import { staleTagsOf, withoutFormerFields } from './renamed-hosts.js'
@@ -157,7 +157,8 @@ export class AddressSuccession {
     if (blocked) return blocked
     if (this.isPinned(entry)) return clause('row-host-cannot-leave', { host: entryName(entry) })
     const isInScope = isImportedScope(stored) && !isScopeItem(item)
-    if (isOwned || !(isInScope || isAnotherHost(stored, item))) return null
+    const hasOtherMac = !mayAdopt && item.mac !== null && isOtherDevice(stored, item.mac)
+    if (isOwned || !(isInScope || hasOtherMac || isAnotherHost(stored, item))) return null
     // A source that adopts an allocation takes it as the row's host, unless its MAC address says otherwise.
     if (mayAdopt && likenessOf(stored, item) === 'renamed') return null
     return clause('row-other-host', { host: entryName(entry) })

@@ -38,6 +38,12 @@ export function isAnotherHost(stored: Allocation, row: HostIdentity): boolean {
   return likeness === 'other' || likeness === 'renamed'
 }
 
+/** False if the allocation has no MAC address. */
+export function isOtherDevice(stored: Allocation, mac: string): boolean {
+  const macs = macsOf(stored)
+  return macs.length > 0 && !macs.includes(mac)
+}
+
 /** The form in which names are looked up. */
 export function nameKey(name: string): string {
   return name.trim().toLowerCase().replace(/\.$/, '')
