@@ -17,7 +17,14 @@ export function stepOn(
   type: 'source.adopt' | 'source.mark-missing' | 'source.mark-listed' | 'source.remove',
   { kind, stored }: SourceEntry,
 ): ImportCommand {
+  // An earlier step of the run may have taken the network's gateway away.
+  if (kind === 'network' && type === 'source.mark-missing')
+    return { type, kind, id: stored.id, ifRevision: null }
   return { type, kind, id: stored.id, ifRevision: stored.revision }
+}
+
+export function gatewayRemoval(networkId: number): ImportCommand {
+  return { type: 'subnet.update', id: networkId, ifRevision: null, set: { gateway: null } }
 }
 
 export function spanOfEntry({ kind, stored }: SourceEntry): Span {

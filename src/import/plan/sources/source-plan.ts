@@ -196,11 +196,18 @@ export class SourcePlan {
     }
     const lateRanges = new Set(this.addressSuccession?.rangesAroundGateways())
     for (const range of lateRanges) this.#unlisted.plan(range)
-    const isLeftByHosts = (entry: SourceEntry): boolean =>
-      entry.kind === 'network' &&
-      Boolean(this.addressSuccession?.hasMoveFrom(entry.vrf, spanOfEntry(entry)))
-    yield* this.#unlisted.rows(entry => lateRanges.has(entry) || isLeftByHosts(entry))
+    yield* this.#unlisted.rows(entry => lateRanges.has(entry) || this.#emptiesLater(entry))
     return this.#unlisted.isComplete ? [] : [clause('row-listing-incomplete')]
+  }
+
+  /** Whether the network has entries that move or give way, and no listed network around it could take them. */
+  #emptiesLater(entry: SourceEntry): boolean {
+    const { kind, vrf, stored } = entry
+    if (kind !== 'network' || !this.addressSuccession?.hasEntryIn(vrf, spanOfEntry(entry)))
+      return false
+    return this.#listed
+      .networksAt(vrf, stored)
+      .every(({ cidr }) => cidr.prefixLength > stored.prefixLength)
   }
 
   #protectRefused(vrf: string, row: PlannedRow): void {

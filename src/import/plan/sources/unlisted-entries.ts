@@ -3,6 +3,7 @@ import {
   type Cidr,
   FOLLOW_VERSION,
   formatCidr,
+  gatewayOf,
   type ImportCommand,
   networkRange,
   type ReplaceStep,
@@ -18,7 +19,7 @@ import { mayBeGateway, type NetworkPlanner } from '../networks/networks.js'
 import { claimStep } from '../steps.js'
 import type { PlannedRow, Step } from '../types.js'
 import type { Verdict } from '../verdict.js'
-import { rowOf, shownAs, spanOfEntry, stepOn } from './entry-rows.js'
+import { gatewayRemoval, rowOf, shownAs, spanOfEntry, stepOn } from './entry-rows.js'
 import type { ListedPlaces } from './listed-places.js'
 import { SpanIndex } from './span-index.js'
 import type { SourceEntry, SourceTerms } from './types.js'
@@ -73,7 +74,11 @@ export class UnlistedEntries {
     const removed = { allocation: released, reservation: cancelled, network: deleted }
     removed[kind].add(stored.id)
     const phase = kind === 'network' ? 'prune' : 'source'
-    const step: Step = { phase, command: stepOn('source.remove', entry) }
+    const step: Step = {
+      phase,
+      command: stepOn('source.remove', entry),
+      ...this.#keepingGateway(entry),
+    }
     this.#rows.push({ entry, verdict: { result: 'remove', reason: [why], step } })
   }
 
@@ -142,6 +147,15 @@ export class UnlistedEntries {
       ({ gateway }) =>
         hasRowAtEdge || (gateway !== null && mayBeGateway(addressFrom(gateway), stored)),
     )
+  }
+
+  /** A gateway that is taken away stays reserved, so a row that needs its address finds that protected. */
+  #keepingGateway({ kind, vrf, stored }: SourceEntry): Pick<Step, 'first'> {
+    const gateway = kind === 'network' ? gatewayOf(stored) : null
+    if (gateway === null || this.terms.version < FOLLOW_VERSION) return {}
+    if (!this.listed.hasRowIn(vrf, { family: stored.family, first: gateway, last: gateway }))
+      return {}
+    return { first: [gatewayRemoval(stored.id)] }
   }
 
   /** A refused network may be this entry in another size, so its addresses are still in use. */

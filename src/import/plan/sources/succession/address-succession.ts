@@ -234,11 +234,6 @@ export class AddressSuccession {
     }
   }
 
-  /** Whether a host leaves the span, which it does only after the networks have been deleted as usual. */
-  hasMoveFrom(vrf: string, span: Span): boolean {
-    return this.#yielding.overlapping(vrf, span).some(({ entry }) => this.isMoving(entry))
-  }
-
   /** Whether an entry gives way in the span, so that it is occupied until the steps of the addresses have run. */
   hasEntryIn(vrf: string, span: Span): boolean {
     return this.#yielding.overlapping(vrf, span).length > 0

@@ -3,11 +3,11 @@ import {
   type Cidr,
   cidrContains,
   formatAddress,
-  gatewayOf,
   type Network,
   networkRange,
   withoutDhcpFields,
 } from '../../../../ledger/index.js'
+import { addressFrom } from '../../../address-from.js'
 import { keyOfTag } from '../../../cells/field-limits.js'
 import type { Compared, Fields, NetworkItem } from '../../../rows.js'
 import { gives } from '../../../tables/export-row-fields.js'
@@ -60,18 +60,13 @@ export function grownContainerOf(
   return state.hasNetworkInside(vrf, stored) && !isOtherCloudNetwork(stored, grown) ? grown : null
 }
 
-/** If a row covers several unlisted networks, it follows the outermost, or else the one that has its gateway. */
+/** If a row covers several unlisted networks, it follows the outermost, or else the one in which its gateway lies. */
 export function isBetterPredecessor(one: Network, other: Network, row: ListedNetwork): boolean {
   if (cidrContains(one, other) || cidrContains(other, one)) {
     const distanceOf = ({ prefixLength }: Cidr) => Math.abs(prefixLength - row.cidr.prefixLength)
     return distanceOf(one) < distanceOf(other)
   }
-  return row.gateway !== null && gatewayTextOf(one) === row.gateway
-}
-
-function gatewayTextOf(network: Network): string | null {
-  const gateway = gatewayOf(network)
-  return gateway === null ? null : formatAddress(network.family, gateway)
+  return row.gateway !== null && mayBeGateway(addressFrom(row.gateway), one)
 }
 
 /** @param rows in address order, each before those inside it */

@@ -14,6 +14,7 @@ import type { NetworkPlanner, NewNetwork } from '../../networks/networks.js'
 import { networkStep } from '../../steps.js'
 import type { Step } from '../../types.js'
 import { type Verdict, withNote } from '../../verdict.js'
+import { gatewayRemoval } from '../entry-rows.js'
 import type { ListedNetwork, ListedPlaces } from '../listed-places.js'
 import type { SourceEntry } from '../types.js'
 import type { AddressSuccession } from './address-succession.js'
@@ -65,11 +66,11 @@ export class NetworkSuccession {
     const gateway = gatewayOf(stored)
     const isReplaced =
       gateway !== null &&
+      made.cidr.prefixLength > stored.prefixLength &&
       rangeContains(networkRange(made.cidr), { first: gateway, last: gateway }) &&
       gateway !== this.networks.gatewayOf({ cidr: made.cidr, made })
-    const edit = { type: 'subnet.update', id: stored.id, ifRevision: null, set: { gateway: null } }
     // The step is not copied, because its command is a getter.
-    if (isReplaced && added.step) Object.assign(added.step, { first: [edit] })
+    if (isReplaced && added.step) Object.assign(added.step, { first: [gatewayRemoval(stored.id)] })
     return withNote(added, clause('row-inherits-from', { cidr: formatCidr(stored) }))
   }
 

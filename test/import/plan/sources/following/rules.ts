@@ -285,7 +285,15 @@ export function differencesFromImport(result: Result, imported: Snapshot): strin
     const row = rows.find(listed => listed.kind !== 'range' && isSameSpan(listed, one))
     const isInKept = keptNetworks.some(network => contains(network, one))
     const ofNetwork = isInKept ? ['network', 'custom_fields'] : []
-    return seenText(one, 'owner', ...ofNetwork, ...(row ? memory.removedKeys(row) : []))
+    // A host that was handed over keeps the tags of its former source, like those whose key was removed.
+    const isUntagged = row?.kind === 'host' && row.tags === undefined
+    return seenText(
+      one,
+      'owner',
+      ...(isUntagged ? ['tags'] : []),
+      ...ofNetwork,
+      ...(row ? memory.removedKeys(row) : []),
+    )
   }
   const linesOf = ({ entries }: Snapshot): string[] => entries.filter(isCompared).map(textOf)
   return differences(linesOf(imported), linesOf(after))

@@ -44,7 +44,8 @@ export function isSecured(row: Row, listing: Listing, now: Snapshot): boolean {
   const isHole = (address: number): boolean =>
     now.isGateway(address) || singles.some(({ first }) => first === address)
   // A DHCP server skips the addresses that others have in its range.
-  const isScope = now.contents.some(one => overlaps(one, row) && isOfDhcp(one))
+  const pieces = now.contents.filter(one => overlaps(one, row) && isRangePiece(one))
+  const isScope = pieces.length === 0 || pieces.some(isOfDhcp)
   const isCovered = (address: number): boolean =>
     isScope ? now.isTaken(address) : now.at(address).some(isRangePiece)
   return addressesIn(row).every(address => isHole(address) || isCovered(address))
