@@ -106,8 +106,8 @@ export class RangeRows {
     const pieces = cuts?.flatMap(cut => cut.pieces) ?? ownPieces
     const skipped = cuts?.flatMap(cut => cut.others) ?? []
     for (const holder of skipped) this.merger.source?.noteCovered(vrf, holder)
-    // A DHCP server skips an address that is in use, so only other ranges are in conflict with it.
-    const others = isScopeItem(item) ? [] : skipped
+    // A DHCP server skips an address that is in use, so its scope is in conflict only with a hold, which will end.
+    const others = skipped.filter(({ kind }) => kind === 'hold' || !isScopeItem(item))
     for (const other of others) yield this.#obstacleRow(wanted, item, other)
     if (pieces.length + others.length === 0)
       yield plannedRow(

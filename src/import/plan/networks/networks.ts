@@ -210,7 +210,11 @@ export class NetworkPlanner {
   /** Whether the import ends what is in the network `from`, and would otherwise be in `to` afterwards. */
   #ends(holder: Holder, from: Network, to: EnclosingNetwork | null): boolean {
     if (holder.kind === 'allocation') return this.released.has(holder.allocation.id)
-    if (holder.kind === 'gateway') return this.deleted.has(from.id)
+    if (holder.kind === 'gateway') {
+      const isChanged =
+        this.newGateways.has(from.id) && this.newGateways.get(from.id) !== holder.range.first
+      return isChanged || this.deleted.has(from.id)
+    }
     if (holder.kind === 'hold') return this.yieldsHold(holder.range)
     const { id, isCloud = false } = holder.reservation
     // A cloud's own addresses end with their network, unless a new subnet has adopted them before.

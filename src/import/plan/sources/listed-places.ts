@@ -173,6 +173,14 @@ export class ListedPlaces {
     return [...new Set(edges)].filter(value => !hasRow(value))
   }
 
+  /** The addresses in the span that the listing names only as gateways. */
+  routersIn(vrf: string, span: Span): bigint[] {
+    const hasRow = (value: bigint) => this.#hasHole(vrf, { ...span, first: value, last: value })
+    return this.#routers.hasWithin(vrf, span)
+      ? this.#routers.within(vrf, span.family, span).filter(value => !hasRow(value))
+      : []
+  }
+
   /** The rows of the networks around and inside the CIDR, each before those inside it. */
   networksAt(vrf: string, cidr: Cidr): ListedNetwork[] {
     return this.#networkSpans.overlapping(vrf, spanOfCidr(cidr))

@@ -184,19 +184,13 @@ export class SourcePlan {
     for (const { entry, command, why } of this.#marks.values())
       yield rowOf(entry, { result: 'change', reason: [why], step: { phase: 'source', command } })
     this.networkSuccession?.finish()
-    for (const edge of this.addressSuccession?.edges ?? []) {
-      const command = { type: 'source.clear', vrf: edge.vrf, ip: shownAs(edge).value } as const
-      const reason = [clause('row-edge-of-network')]
-      yield rowOf(edge, { result: 'remove', reason, step: { phase: 'source', command } })
-    }
+    yield* this.addressSuccession?.cleared.rows ?? []
     for (const rest of this.addressSuccession?.finish() ?? []) {
       const { family, first, last } = rest.stored
       const ends = { first: formatAddress(family, first), last: formatAddress(family, last) }
       yield this.#unlisted.restRow(rest, { type: 'source.remove-rest', vrf: rest.vrf, ...ends })
     }
-    const lateRanges = new Set(this.addressSuccession?.rangesAroundGateways())
-    for (const range of lateRanges) this.#unlisted.plan(range)
-    yield* this.#unlisted.rows(entry => lateRanges.has(entry) || this.#emptiesLater(entry))
+    yield* this.#unlisted.rows(entry => this.#emptiesLater(entry))
     return this.#unlisted.isComplete ? [] : [clause('row-listing-incomplete')]
   }
 
@@ -224,8 +218,17 @@ export class SourcePlan {
   }
 
   #isSettled(entry: SourceEntry): boolean {
-    const isListed = this.addressSuccession ? this.#listed.settle(entry) : this.#listed.has(entry)
+    const isListed = this.addressSuccession
+      ? this.#listed.settle(entry) && !this.#isFormerHostAtRouter(entry)
+      : this.#listed.has(entry)
     return isListed || this.#protectsRefusedVpc(entry)
+  }
+
+  /** A router keeps the name that a person gave it, but not that of a host which the source had at its address. */
+  #isFormerHostAtRouter({ kind, vrf, stored }: SourceEntry): boolean {
+    const hasName = kind === 'allocation' && stored.kind === 'address' && stored.hostname !== null
+    if (!hasName || this.#listed.routersIn(vrf, stored).length === 0) return false
+    return this.terms.authorsOf(stored).get('hostname') === 'source'
   }
 
   *#pair(unsettled: readonly SourceEntry[]): Generator<null> {
@@ -267,13 +270,6 @@ export class SourcePlan {
     if (!isCovered && this.#listed.mayBeLeftOut(entry)) return 'stays'
     if (this.#handOver(entry)) return 'stays'
     const isBlock = kind === 'allocation' && stored.kind === 'block'
-    const isAtRouter =
-      kind === 'reservation' && isCovered && !this.#listed.hasRowIn(vrf, spanOfEntry(entry))
-    // A reserved address cannot become a gateway, so the router is allocated before the networks are edited.
-    if (succession && isAtRouter) {
-      this.#unlisted.replaceByRouter(entry)
-      return 'listed'
-    }
     if (kind !== 'network' && !isBlock && succession?.isInTheWay(entry)) {
       succession.giveWay(entry)
       return 'listed'

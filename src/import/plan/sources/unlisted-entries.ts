@@ -6,20 +6,17 @@ import {
   gatewayOf,
   type ImportCommand,
   networkRange,
-  type ReplaceStep,
   rangesOverlap,
   usableRange,
 } from '../../../ledger/index.js'
 import { timestamp } from '../../../lib/index.js'
 import { addressFrom } from '../../address-from.js'
 import { type Clause, clause } from '../../clauses/clause.js'
-import { emptyAddress } from '../../rows.js'
 import { withoutRanges } from '../addresses/ranges.js'
 import { mayBeGateway, type NetworkPlanner } from '../networks/networks.js'
-import { claimStep } from '../steps.js'
 import type { PlannedRow, Step } from '../types.js'
 import type { Verdict } from '../verdict.js'
-import { gatewayRemoval, rowOf, shownAs, spanOfEntry, stepOn } from './entry-rows.js'
+import { gatewayRemoval, rowOf, spanOfEntry, stepOn } from './entry-rows.js'
 import type { ListedPlaces } from './listed-places.js'
 import { SpanIndex } from './span-index.js'
 import type { SourceEntry, SourceTerms } from './types.js'
@@ -80,26 +77,6 @@ export class UnlistedEntries {
       ...this.#keepingGateway(entry),
     }
     this.#rows.push({ entry, verdict: { result: 'remove', reason: [why], step } })
-  }
-
-  /** For a reservation in which the listing now has only a router. A reserved CIDR is removed instead. */
-  replaceByRouter(entry: SourceEntry): void {
-    const why = clause('row-router')
-    if (cidrOf(entry) !== null) {
-      this.remove(entry, why)
-      return
-    }
-    const ip = shownAs(entry).value
-    const { command: step } = claimStep(entry.vrf, { ...emptyAddress, ip, description: 'Gateway' })
-    const command = {
-      type: 'source.replace',
-      step,
-      reservationIds: [entry.stored.id],
-    } as ReplaceStep
-    this.#rows.push({
-      entry,
-      verdict: { result: 'change', reason: [why], step: { phase: 'source', command } },
-    })
   }
 
   /** The planner has refused the row of a new network. What that overlaps stays when the listing is planned again. */

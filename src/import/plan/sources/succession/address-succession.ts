@@ -21,11 +21,12 @@ import { takenAs } from '../../addresses/overlaps.js'
 import { withoutRanges } from '../../addresses/ranges.js'
 import { isScopeItem } from '../../dhcp.js'
 import type { NetworkPlanner } from '../../networks/networks.js'
-import { refused, type Verdict } from '../../verdict.js'
+import { refused, unchangedVerdict, type Verdict } from '../../verdict.js'
 import { entryName, spanOfEntry } from '../entry-rows.js'
 import type { ListedPlaces } from '../listed-places.js'
 import { SpanIndex } from '../span-index.js'
 import type { SourceEntry, SourceTerms } from '../types.js'
+import { ClearedAddresses } from './cleared-addresses.js'
 import { isAnotherHost, isOtherDevice, likenessOf } from './host-identity.js'
 import { type Move, pairHosts, placeKey, placeOfHost, rankMoves } from './host-pairs.js'
 import { withInheritedTags } from './network-pairs.js'
@@ -43,8 +44,7 @@ const ENTRIES_NAMED_MAX = 3
 const HOLDS_MAX = 1000
 
 export class AddressSuccession {
-  /** The addresses that must be free before the new networks can be created. */
-  readonly edges: AllocationEntry[] = []
+  readonly cleared: ClearedAddresses
   /** By the `placeKey` of the destination. */
   readonly #moves = new Map<string, PlannedMove>()
   readonly #movingIds = new Set<number>()
@@ -60,7 +60,9 @@ export class AddressSuccession {
     private readonly terms: SourceTerms,
     private readonly networks: NetworkPlanner,
     private readonly listed: ListedPlaces,
-  ) {}
+  ) {
+    this.cleared = new ClearedAddresses(listed, networks.state)
+  }
 
   /** @param entries those that the listing does not plainly have at their places */
   *pair(entries: readonly SourceEntry[], isDue: (entry: SourceEntry) => boolean): Generator<null> {
@@ -120,13 +122,11 @@ export class AddressSuccession {
 
   /** Whether a row or the edge of a new network needs an address of the entry. */
   isInTheWay(entry: SourceEntry): boolean {
-    return this.listed.covers(entry.vrf, spanOfEntry(entry)) || this.#edgesOf(entry).length > 0
+    return this.listed.covers(entry.vrf, spanOfEntry(entry)) || this.cleared.hasEdgeIn(entry)
   }
 
   giveWay(entry: SourceEntry): void {
-    const edges = this.#edgesOf(entry)
-    this.edges.push(...edges)
-    const yielding = { entry, taken: edges.map(spanOfEntry) }
+    const yielding = { entry, taken: this.cleared.takeFrom(entry) }
     const { released, cancelled } = this.networks
     const hidden = entry.kind === 'allocation' ? released : cancelled
     hidden.add(entry.stored.id)
@@ -189,6 +189,7 @@ export class AddressSuccession {
     if (span === null) return verdict
     const host = item.type === 'address' && !isScopeItem(item) ? item : null
     const place = placeKey(vrf, { family: span.family, value: span.first })
+    if (host && this.cleared.hasRouter(place)) return unchangedVerdict()
     const blocked = host && this.#blocked.get(place)
     if (blocked) return refused(blocked)
     const yielding = this.#yielding.overlapping(vrf, span)
@@ -239,16 +240,6 @@ export class AddressSuccession {
     return this.#yielding.overlapping(vrf, span).length > 0
   }
 
-  /** Call it after the last row. @returns the ranges that gave way only to a gateway, which takes no allocation's place */
-  rangesAroundGateways(): SourceEntry[] {
-    return this.#ranges
-      .filter(
-        ({ entry, taken }) =>
-          taken.length === 0 && !this.listed.hasRowIn(entry.vrf, spanOfEntry(entry)),
-      )
-      .map(({ entry }) => entry)
-  }
-
   /** Call it after the last row. @returns the unlisted parts that remain of ranges which rows have cut */
   finish(): AllocationEntry[] {
     // Other rows may have been planned on the assumption that the host leaves.
@@ -263,15 +254,6 @@ export class AddressSuccession {
         .filter(rest => !this.listed.hasRowIn(vrf, rest))
         .map(rest => entryOf({ vrf, stored: rest }))
     })
-  }
-
-  #edgesOf({ kind, vrf, stored }: SourceEntry): AllocationEntry[] {
-    if (kind !== 'allocation' || stored.kind === 'block') return []
-    return this.listed
-      .edgesIn(vrf, stored)
-      .map(value =>
-        entryOf({ vrf, stored: { ...stored, kind: 'address', first: value, last: value } }),
-      )
   }
 
   /** Somebody else has given the host its new address already, so the old one is only unlisted. */

@@ -57,7 +57,9 @@ export function clearPlace(
     const refused =
       refuseUngrantedRemoval(context, { kind: 'allocation', id: claim.id }) ??
       checkNoOtherClient(context, claim, place) ??
-      (claim.status === 'allocated' ? release(context, claim, place) : endOwnHold(context, claim))
+      (claim.status === 'allocated'
+        ? release(context, claim, place)
+        : endOwnHold(context, claim, place))
     if (refused !== null) return refused
   }
   return null
@@ -94,18 +96,27 @@ function release(context: CommandContext, claim: Allocation, place: Span): Refus
   const released = releaseClaim(context, claim, 'pruned', claim.details, 0)
   if (!released.ok) return released
   context.taken?.push({ kind: 'own-allocation', id: claim.id })
-  const ended = { ...claim, heldUntilMs: null }
-  if (claim.first < place.first)
-    leavePlaceholder(context, ended, { first: claim.first, last: place.first - 1n })
-  if (claim.last > place.last)
-    leavePlaceholder(context, ended, { first: place.last + 1n, last: claim.last })
+  leaveRests(context, claim, place)
   return null
 }
 
-/** A hold with promises is left to the allocation of its own device, which takes them over. */
-function endOwnHold(context: CommandContext, held: Allocation): null {
+function leaveRests(context: CommandContext, claim: Allocation, place: Span): Allocation[] {
+  const ended = { ...claim, heldUntilMs: null }
+  const below = { first: claim.first, last: place.first - 1n }
+  const above = { first: place.last + 1n, last: claim.last }
+  return [below, above]
+    .filter(({ first, last }) => first <= last)
+    .flatMap(rest => leavePlaceholder(context, ended, rest) ?? [])
+}
+
+/**
+ * A hold with promises is left to the allocation of its own device, which takes them over. For the parts of a range
+ * that lie outside the place, the hold begins anew.
+ */
+function endOwnHold(context: CommandContext, held: Allocation, place: Span): null {
   if (promisesIn(context, held).length > 0) return null
   endHold(context, held, 'forced')
   context.taken?.push({ kind: 'own-hold', id: held.id })
+  for (const rest of leaveRests(context, held, place)) releaseClaim(context, rest, 'pruned')
   return null
 }

@@ -25,9 +25,9 @@ export function leavePlaceholder(
   context: CommandContext,
   ended: Allocation,
   { first, last }: AddressRange = ended,
-): void {
+): Allocation | null {
   const node = context.space.nodeOfClaims(ended.networkId)
-  if (node === null || (first === last && gatewayOf(node.network) === first)) return
+  if (node === null || (first === last && gatewayOf(node.network) === first)) return null
   const promises = promisesIn(context, ended)
   if (ended.heldUntilMs !== null) endHold(context, ended, 'forced')
   const kind = first === last ? 'address' : 'run'
@@ -48,4 +48,5 @@ export function leavePlaceholder(
   if (promises.length > 0)
     context.rows.updateAllocation(withPromises(context, placeholder, promises))
   context.taken?.push({ kind: 'placeholder', id: placeholder.id })
+  return placeholder
 }

@@ -1,9 +1,10 @@
 // Brings back the entries that a step of a source has replaced or moved, once the step's own entry is gone.
 
 import { refuseUngranted } from '../../../core/access/command-scopes.js'
-import { releaseClaim } from '../../../core/claims/allocation-changes.js'
+import { endHold, releaseClaim } from '../../../core/claims/allocation-changes.js'
 import type { CommandContext } from '../../../core/command-context.js'
 import type { Refused } from '../../../core/decision.js'
+import { promisesIn } from '../../../core/dhcp/dhcp-guards.js'
 import type { Allocation } from '../../../core/entities.js'
 import { claimText } from '../../../core/history/images.js'
 import { isPredecessor, type Predecessor } from '../../../core/taken.js'
@@ -77,7 +78,12 @@ function restore(context: CommandContext, { id }: Allocation): Refused | null {
 }
 
 function endPlaceholder(context: CommandContext, claim: Allocation): Refused | null {
-  if (claim.status !== 'allocated') return null
+  if (claim.status !== 'allocated') {
+    // Its hold only stands for the entry that now returns.
+    const isHeld = claim.heldUntilMs !== null && promisesIn(context, claim).length === 0
+    if (isHeld) endHold(context, claim, 'undone')
+    return null
+  }
   if (!isPlaceholder(claim)) return changedSince(claimText(claim))
   const decision =
     refuseUngrantedRemoval(context, { kind: 'allocation', id: claim.id }) ??

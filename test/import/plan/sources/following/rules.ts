@@ -275,7 +275,7 @@ export function differencesFromImport(result: Result, imported: Snapshot): strin
   const keptNetworks = after.entries.filter(isKeptForOthers)
   const isCompared = (one: Seen): boolean => {
     if (one.kind === 'hold' || isManual(one) || isShared(one) || isKeptForOthers(one)) return false
-    // A run that had to refuse a network has allocated its router, which stays as the gateway's host.
+    // A run has allocated the router before its address could become the gateway, and that allocation stays.
     if (one.fields.description === 'Gateway' && after.isGateway(one.first)) return false
     return one.kind === 'network' || !(isAroundManual(one) || isAroundGateway(one))
   }
@@ -285,8 +285,8 @@ export function differencesFromImport(result: Result, imported: Snapshot): strin
     const row = rows.find(listed => listed.kind !== 'range' && isSameSpan(listed, one))
     const isInKept = keptNetworks.some(network => contains(network, one))
     const ofNetwork = isInKept ? ['network', 'custom_fields'] : []
-    // A host that was handed over keeps the tags of its former source, like those whose key was removed.
-    const isUntagged = row?.kind === 'host' && row.tags === undefined
+    // An entry that was handed over keeps the tags of its former source, like those whose key was removed.
+    const isUntagged = row?.kind === 'host' ? row.tags === undefined : run.source === 'second'
     return seenText(
       one,
       'owner',

@@ -78,8 +78,16 @@ export function hasObstacle(situation: Situation): boolean {
   const hasLostGrant = before.networks.some(
     one => one.source === run.source && isOutsideGrants(one),
   )
+  // The reader of a DHCP server's file makes a pool of one address a row like a host's, which must not occur twice.
+  const isSinglePool = (row: Row): boolean => {
+    const gateways = networksOf(run.listing).map(({ gateway }) => gateway)
+    const [only, ...more] = addressesIn(row).filter(address => !gateways.includes(address))
+    const hasHost = run.listing.some(one => one.kind === 'host' && one.first === only)
+    return row.kind === 'range' && more.length === 0 && hasHost
+  }
   return (
     hasLostGrant ||
+    run.listing.some(isSinglePool) ||
     run.listing.some(
       row => isBlank(row) || isOutsideGrants(row) || isDisputed(row) || isBlocked(row),
     )
