@@ -11,6 +11,7 @@ export const successionTemplates = {
   'row-other-host': 'the address belongs to another host, {host}',
   'row-overlaps-refused': 'it overlaps {cidr}, which is refused',
   'row-edge-of-network': 'it becomes the first or last address of a new network',
+  'row-listed-gateway': 'the listing now has a gateway at this address',
   'row-no-longer-refused': 'it was reserved for a refused row, which the listing no longer has',
   'row-names-entry':
     'it has no address, so {entry} stays; remove the row if the entry is no longer needed',

@@ -184,7 +184,7 @@ export class SourcePlan {
     for (const { entry, command, why } of this.#marks.values())
       yield rowOf(entry, { result: 'change', reason: [why], step: { phase: 'source', command } })
     this.networkSuccession?.finish()
-    yield* this.addressSuccession?.cleared.rows ?? []
+    yield* this.addressSuccession?.cleared.rows() ?? []
     for (const rest of this.addressSuccession?.finish() ?? []) {
       const { family, first, last } = rest.stored
       const ends = { first: formatAddress(family, first), last: formatAddress(family, last) }

@@ -40,7 +40,13 @@ export function sourceStory(draw: Draw): Scene[] {
 
 function succeeding(draw: Draw): ImportCommand[] {
   return draw.list(1, 4, () => {
-    const type = draw.oneOf('source.move', 'source.move', 'source.replace', 'source.resize')
+    const type = draw.oneOf(
+      'source.move',
+      'source.move',
+      'source.replace',
+      'source.resize',
+      'source.clear',
+    )
     return { type, ...successionGenerators[type](draw) } as ImportCommand
   })
 }

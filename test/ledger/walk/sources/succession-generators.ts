@@ -2,6 +2,7 @@
 import {
   type Allocation,
   addressBits,
+  type ClearStep,
   formatAddress,
   formatCidr,
   type MoveStep,
@@ -59,7 +60,13 @@ export const successionGenerators = {
     const cidr = formatCidr({ family, first: (first >> hostBits) << hostBits, prefixLength })
     return { id, cidr, edit: { set: draw.some({ description: 'resized', gateway: null }) } }
   },
-  'source.clear': placeOf,
+  'source.clear': (draw: Draw): Fields<ClearStep> => ({
+    ...placeOf(draw),
+    ...draw.some(
+      { keepsPlace: true, reservationIds: [draw.pick(draw.reservations())?.id ?? 1] } as const,
+      0.5,
+    ),
+  }),
   'source.remove-rest': (draw: Draw): Fields<RemoveRestStep> => {
     const rests = draw.allocations().filter(one => one.missingSinceMs !== undefined)
     const rest = draw.existing(rests)

@@ -21,7 +21,7 @@ import { takenAs } from '../../addresses/overlaps.js'
 import { withoutRanges } from '../../addresses/ranges.js'
 import { isScopeItem } from '../../dhcp.js'
 import type { NetworkPlanner } from '../../networks/networks.js'
-import { refused, unchangedVerdict, type Verdict } from '../../verdict.js'
+import { refused, type Verdict } from '../../verdict.js'
 import { entryName, spanOfEntry } from '../entry-rows.js'
 import type { ListedPlaces } from '../listed-places.js'
 import { SpanIndex } from '../span-index.js'
@@ -61,7 +61,7 @@ export class AddressSuccession {
     private readonly networks: NetworkPlanner,
     private readonly listed: ListedPlaces,
   ) {
-    this.cleared = new ClearedAddresses(listed, networks.state)
+    this.cleared = new ClearedAddresses(listed, networks)
   }
 
   /** @param entries those that the listing does not plainly have at their places */
@@ -189,7 +189,7 @@ export class AddressSuccession {
     if (span === null) return verdict
     const host = item.type === 'address' && !isScopeItem(item) ? item : null
     const place = placeKey(vrf, { family: span.family, value: span.first })
-    if (host && this.cleared.hasRouter(place)) return unchangedVerdict()
+    if (host) this.cleared.noteAllocated(place)
     const blocked = host && this.#blocked.get(place)
     if (blocked) return refused(blocked)
     const yielding = this.#yielding.overlapping(vrf, span)

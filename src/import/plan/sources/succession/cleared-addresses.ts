@@ -2,37 +2,37 @@
 // networks, so that no range lies across a new network's edge, and no gateway is free or reserved when it is set.
 import {
   addressBits,
+  type ClearStep,
   formatAddress,
-  type ReplaceStep,
+  gatewayOf,
   type Span,
 } from '../../../../ledger/index.js'
-import { clause } from '../../../clauses/clause.js'
-import { emptyAddress } from '../../../rows.js'
-import { claimStep } from '../../steps.js'
-import type { PlannedRow, PlanningState } from '../../types.js'
-import type { Verdict } from '../../verdict.js'
+import { type Clause, clause } from '../../../clauses/clause.js'
+import type { NetworkPlanner } from '../../networks/networks.js'
+import type { PlannedRow, Step } from '../../types.js'
 import { spanOfEntry } from '../entry-rows.js'
 import type { ListedPlaces } from '../listed-places.js'
 import type { SourceEntry } from '../types.js'
 import { placeKey } from './host-pairs.js'
 
 export class ClearedAddresses {
-  readonly rows: PlannedRow[] = []
-  /** By their `placeKey`. */
-  readonly #routers = new Set<string>()
+  readonly #edges: ClearStep[] = []
+  /** By their `placeKey`. Each leaves a placeholder, which ends once its address is the gateway. */
+  readonly #routers = new Map<string, { readonly step: ClearStep; isGateway: boolean }>()
 
   constructor(
     private readonly listed: ListedPlaces,
-    private readonly state: PlanningState,
+    private readonly networks: NetworkPlanner,
   ) {}
 
   hasEdgeIn({ kind, vrf, stored }: SourceEntry): boolean {
     return kind === 'allocation' && this.listed.edgesIn(vrf, stored).length > 0
   }
 
-  /** Whether a step already allocates the address to a router. */
-  hasRouter(place: string): boolean {
-    return this.#routers.has(place)
+  /** A router that does not become the gateway is allocated, which replaces its placeholder. */
+  noteAllocated(place: string): void {
+    const router = this.#routers.get(place)
+    if (router !== undefined) router.isGateway = false
   }
 
   /** Plans the steps for an entry that gives way. @returns the addresses that they take */
@@ -43,19 +43,19 @@ export class ClearedAddresses {
     const routers = this.listed
       .routersIn(vrf, spanOfEntry(entry))
       .filter(value => this.#isTakenOut(entry, value))
-    for (const value of edges) {
-      const ip = formatAddress(family, value)
-      const step = { phase: 'source', command: { type: 'source.clear', vrf, ip } } as const
-      this.#addRow(ip, { result: 'remove', reason: [clause('row-edge-of-network')], step })
-    }
+    const stepAt = (value: bigint): ClearStep => ({
+      type: 'source.clear',
+      vrf,
+      ip: formatAddress(family, value),
+    })
+    this.#edges.push(...edges.map(stepAt))
+    const named = kind === 'reservation' && { reservationIds: [stored.id] }
     for (const value of routers) {
-      const ip = formatAddress(family, value)
-      const router = claimStep(vrf, { ...emptyAddress, ip, description: 'Gateway' }).command
-      const named = kind === 'reservation' && { reservationIds: [stored.id] }
-      const command = { type: 'source.replace', step: router, ...named } as ReplaceStep
-      const step = { phase: 'source', command } as const
-      this.#addRow(ip, { result: 'change', reason: [clause('row-router')], step })
-      this.#routers.add(placeKey(vrf, { family, value }))
+      const network = this.networks.state.networkAt(vrf, { family, value })
+      // An address that is a gateway already needs no placeholder.
+      const keepsPlace = network !== null && gatewayOf(network) !== value
+      const step = { ...stepAt(value), ...named, ...(keepsPlace && { keepsPlace }) }
+      this.#routers.set(placeKey(vrf, { family, value }), { step, isGateway: true })
     }
     return [...edges, ...routers].map(value => ({ family, first: value, last: value }))
   }
@@ -67,13 +67,31 @@ export class ClearedAddresses {
     const ip = formatAddress(family, value)
     return this.listed
       .networksAt(vrf, { family, first: value, prefixLength: addressBits(family) })
-      .filter(({ gateway }) => gateway === ip)
-      .map(({ text }) => this.state.network(vrf, text))
+      .filter(
+        ({ gateway, text }) =>
+          gateway === ip && this.networks.refused.whyNotMade(vrf, text) === null,
+      )
+      .map(({ text }) => this.networks.state.network(vrf, text))
       .some(known => known === null || known.sourceId === sourceId)
   }
 
-  #addRow(value: string, verdict: Verdict): void {
-    const place = { row: 0, sheet: null, type: 'address', value } as const
-    this.rows.push({ ...place, changes: [], cells: null, ...verdict })
+  /** Call it after the last row. */
+  *rows(): Generator<PlannedRow> {
+    for (const command of this.#edges)
+      yield rowOf(command.ip, clause('row-edge-of-network'), { phase: 'source', command })
+    for (const { step, isGateway } of this.#routers.values()) {
+      const { vrf, ip, keepsPlace } = step
+      const removal = { type: 'source.remove-rest', vrf, first: ip, last: ip } as const
+      const steps: Step =
+        keepsPlace && isGateway
+          ? { phase: 'scope', first: [step], command: removal }
+          : { phase: 'source', command: step }
+      yield rowOf(ip, clause('row-listed-gateway'), steps)
+    }
   }
+}
+
+function rowOf(value: string, why: Clause, step: Step): PlannedRow {
+  const place = { row: 0, sheet: null, type: 'address', value } as const
+  return { ...place, result: 'remove', reason: [why], changes: [], cells: null, step }
 }

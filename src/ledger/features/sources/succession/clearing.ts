@@ -15,6 +15,7 @@ import type { Allocation } from '../../../core/entities.js'
 import { claimText } from '../../../core/history/images.js'
 import { isoTime } from '../../../declarations/iso-time.js'
 import { COMMAND_ROWS_MAX } from '../../../declarations/limits.js'
+import type { NetworkNode } from '../../../space/networks/network-node.js'
 import { nodeAtAddress } from '../../../space/networks/tree-queries.js'
 import { checkOwned, liveEntry } from '../entries.js'
 import { refuseUngrantedRemoval } from '../grants.js'
@@ -27,11 +28,15 @@ export type Place = Span & {
   readonly successor: Pick<Allocation, 'details'>
 }
 
+export function nodeAt(context: CommandContext, place: Span & { vrf: string }): NetworkNode | null {
+  const vrf = context.vrfs.named(place.vrf)
+  return vrf && nodeAtAddress(context.space, vrf.id, { family: place.family, value: place.first })
+}
+
 /** The live or held allocations that overlap the place. */
 export function claimsAt(context: CommandContext, place: Span & { vrf: string }): Allocation[] {
-  const { family, first, last } = place
-  const vrf = context.vrfs.named(place.vrf)
-  const node = vrf && nodeAtAddress(context.space, vrf.id, { family, value: first })
+  const { first, last } = place
+  const node = nodeAt(context, place)
   if (node === null || first > last || node.space.isFree(first, last)) return []
   return context.rows.claimsIn(node.network.id, first, last, COMMAND_ROWS_MAX + 1)
 }

@@ -6,9 +6,10 @@ import { claimChosenAddresses } from '../../../core/claims/allocation-creation.j
 import { EMPTY_DETAILS } from '../../../core/claims/allocation-details.js'
 import type { CommandContext } from '../../../core/command-context.js'
 import { promisesIn, withPromises } from '../../../core/dhcp/dhcp-guards.js'
+import type { DhcpPromise } from '../../../core/dhcp/promises.js'
 import type { Allocation } from '../../../core/entities.js'
 import type { AddressRange } from '../../../space/address/range.js'
-import { gatewayOf } from '../../../space/networks/network-node.js'
+import { gatewayOf, type NetworkNode } from '../../../space/networks/network-node.js'
 
 export function isPlaceholder(claim: Allocation): boolean {
   const { missingSinceMs, hostname, description, owner, tags, details } = claim
@@ -30,6 +31,18 @@ export function leavePlaceholder(
   if (node === null || (first === last && gatewayOf(node.network) === first)) return null
   const promises = promisesIn(context, ended)
   if (ended.heldUntilMs !== null) endHold(context, ended, 'forced')
+  const missing = { sourceId: ended.sourceId ?? 0, sinceMs: ended.missingSinceMs ?? context.timeMs }
+  return createPlaceholder(context, node, { first, last }, missing, promises)
+}
+
+/** The addresses must be free. */
+export function createPlaceholder(
+  context: CommandContext,
+  node: NetworkNode,
+  { first, last }: AddressRange,
+  missing: { readonly sourceId: number; readonly sinceMs: number },
+  promises: readonly DhcpPromise[] = [],
+): Allocation {
   const kind = first === last ? 'address' : 'run'
   const placeholder = claimChosenAddresses(
     context,
@@ -42,7 +55,7 @@ export function leavePlaceholder(
       tags: [],
       details: promises.length === 0 ? null : EMPTY_DETAILS,
       ttlMs: null,
-      missing: { sourceId: ended.sourceId ?? 0, sinceMs: ended.missingSinceMs ?? context.timeMs },
+      missing,
     },
   )
   if (promises.length > 0)

@@ -44,8 +44,14 @@ export type RemoveRestStep = {
   readonly first: string
   readonly last: string
 }
-/** Takes an address out of whatever the source has there, because it is the first or last one of a new network. */
-export type ClearStep = { readonly type: 'source.clear'; readonly vrf: string; readonly ip: string }
+/** Takes an address out of whatever the source has there, because a network needs it as its edge or its gateway. */
+export type ClearStep = Pick<Clearing, 'reservationIds'> & {
+  readonly type: 'source.clear'
+  readonly vrf: string
+  readonly ip: string
+  /** A placeholder keeps the address until it has become the gateway. */
+  readonly keepsPlace?: true
+}
 export type SuccessionStep = ReplaceStep | MoveStep | ResizeStep | RemoveRestStep | ClearStep
 
 const successionTypes: ReadonlySet<string> = new Set<SuccessionStep['type']>([

@@ -6,13 +6,14 @@ import { EMPTY_DETAILS } from '../../../core/claims/allocation-details.js'
 import type { CommandContext } from '../../../core/command-context.js'
 import { done, invalid, type Refused } from '../../../core/decision.js'
 import { parseMac } from '../../../space/address/mac-text.js'
+import { rangeContains, usableRange } from '../../../space/address/range.js'
 import { spanOf } from '../../imports/import-discovered.js'
 import type { StepOutcome } from '../../imports/import-steps.js'
 import type { ClaimStep, ReserveStep, UndoRecord } from '../../imports/steps.js'
 import { removeEntry } from '../removal.js'
-import { claimsAt, clearPlace } from './clearing.js'
+import { claimsAt, clearPlace, nodeAt } from './clearing.js'
 import { moveOwnHost } from './host-moves.js'
-import { isPlaceholder } from './placeholders.js'
+import { createPlaceholder, isPlaceholder } from './placeholders.js'
 import { resizeOwnNetwork } from './resizing.js'
 import type { ClearStep, ClearUndo, RemoveRestStep, ReplaceStep, SuccessionStep } from './steps.js'
 
@@ -66,12 +67,19 @@ function replace(context: CommandContext, { step, ...clearing }: ReplaceStep, cr
   return refused === null ? create(step) : refusedAs(refused)
 }
 
-function clear(context: CommandContext, { vrf, ip }: ClearStep): ClearUndo | Refused | null {
+function clear(context: CommandContext, step: ClearStep): ClearUndo | Refused | null {
+  const { vrf, ip, keepsPlace } = step
   const span = spanOfCreation({ type: 'allocation.create', vrf, place: { ip } })
   if (span === null) return invalid('ip', ip, 'is no address')
   const { changesMade } = context
-  const refused = clearPlace(context, { ...span, vrf, successor: { details: null } }, {})
-  return refused ?? (context.changesMade > changesMade ? { cleared: true } : null)
+  const refused = clearPlace(context, { ...span, vrf, successor: { details: null } }, step)
+  if (refused !== null || context.changesMade === changesMade) return refused
+  const node = keepsPlace ? nodeAt(context, { ...span, vrf }) : null
+  const isFree =
+    node?.space.isFree(span.first, span.last) && rangeContains(usableRange(node.network), span)
+  const missing = { sourceId: context.sourceId ?? 0, sinceMs: context.timeMs }
+  if (node && isFree) createPlaceholder(context, node, span, missing)
+  return { cleared: true }
 }
 
 /** The addresses that the step takes; null if they are not valid. */

@@ -275,7 +275,7 @@ export function differencesFromImport(result: Result, imported: Snapshot): strin
   const keptNetworks = after.entries.filter(isKeptForOthers)
   const isCompared = (one: Seen): boolean => {
     if (one.kind === 'hold' || isManual(one) || isShared(one) || isKeptForOthers(one)) return false
-    // A run has allocated the router before its address could become the gateway, and that allocation stays.
+    // A run that had to refuse a network has allocated its router, which stays as the gateway's host.
     if (one.fields.description === 'Gateway' && after.isGateway(one.first)) return false
     return one.kind === 'network' || !(isAroundManual(one) || isAroundGateway(one))
   }
