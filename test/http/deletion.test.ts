@@ -72,16 +72,16 @@ t.test('deletion', async t => {
     t.same(await listed(anna, 'allocations', 'ip'), ['10.1.2.5'])
   })
 
-  await t.test('the history offers an undo only for deletions that can be undone', async t => {
-    for (const [request, canUndo] of [
-      ['DELETE networks/net-6', true],
-      ['DELETE networks/net-3?with_contents=true', true],
-      ['DELETE networks/net-3?to_parent=true', false],
-    ] as const) {
+  await t.test('the history offers an undo for each kind of deletion', async t => {
+    for (const request of [
+      'DELETE networks/net-6',
+      'DELETE networks/net-3?with_contents=true',
+      'DELETE networks/net-3?to_parent=true',
+    ]) {
       await admin(request)
       const [entry] = (await admin('GET changes?entity_type=subnet&action=DELETE')).json.data
-      t.equal(entry.can_undo, canUndo, request)
-      t.equal((await admin(`POST changes/${entry.revision}/undo`)).status, canUndo ? 200 : 409)
+      t.equal(entry.can_undo, true, request)
+      t.equal((await admin(`POST changes/${entry.revision}/undo`)).status, 200)
     }
   })
 })

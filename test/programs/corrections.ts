@@ -82,7 +82,20 @@ export const corrections: readonly Correction[] = [
   {
     release: '1.6.0',
     step: /^GET \/api\/v1\/audit\?group_by=revision$/,
-    difference: /^body\.\d+\.(details|action|resource|subject): ".*" is now /,
+    difference: /^body\.\d+\.(details|action|resource|subject|n): .* is now /,
     reason: "The row of a revision has its action's title, and stands for its main change.",
+  },
+  {
+    release: '1.6.0',
+    step: /client: DELETE \/api\/v1\/networks\/net-16$/,
+    difference: /^answer: .* is now missing$/,
+    reason: 'The undo of its creation has already deleted the network.',
+  },
+  {
+    release: '1.6.0',
+    step: /^GET \/api\/v1\/export(\/warnings)?\?format=(dhcpd|dnsmasq|kea)$/,
+    difference:
+      /its DHCP rules are left out|^body\.(total|Dhcp4\.user-context\.warning_count): 3 is now 2$/,
+    reason: 'The Kea export keeps the rules of a scope, and the other formats say what they lose.',
   },
 ]

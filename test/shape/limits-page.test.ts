@@ -100,7 +100,7 @@ const expected: readonly (readonly [row: string, ...numbers: number[]])[] = [
   ['exports', download.points],
   ['`/ipam`', ipam.perMinute],
   ['dashboards', ipam.dashboardPerMinute],
-  ['reads', ipam.queriesPerHour],
+  ['reads under', ipam.queriesPerHour],
   ['bulk operations', ipam.bulkPerHour],
   ['new reservations', ipam.reservationsPerHour],
   ['new shares', ipam.sharesPerHour],

@@ -41,6 +41,7 @@ const rules: readonly Rule[] = [
     isBrokenBy: code => CHANCE.test(code),
     exceptions: {
       'import/plan/preview-true.long.test.ts': 'only with PREVIEW_SECONDS',
+      'import/plan/sources/following/main.ts': 'tries new seeds, and is run by hand',
       'shape/rooms.ts': 'names it as forbidden',
       'support/processes.ts': 'chooses ports, which other processes must not choose too',
     },

@@ -113,7 +113,8 @@ t.test('a shared MAC gets a static address only once a single lease is left', as
   for (const way of ways)
     t.match(site.apply(way), { refusal: { code: 'mac-has-leases' } }, way.type)
   site.apply(release(firstLease))
-  for (const way of ways) t.ok(site.apply(way).ok, way.type)
+  // The restore comes first, because it is refused once another host has the MAC address.
+  for (const way of ways.toReversed()) t.ok(site.apply(way).ok, way.type)
 })
 
 t.test('the lease of a network boot goes on to the first identifier only', async t => {

@@ -75,6 +75,7 @@ t.test('the harness notices a header that is sent or read, but not declared', as
   t.same(undeclaredHeaders(bare, { description: '' }, ['etag', 'date']).sort(), [
     'reads idempotency-key',
     'reads if-match',
+    'reads ipam-action-id',
     'sends etag',
   ])
 })

@@ -199,9 +199,13 @@ export class SourcePlan {
     const { kind, vrf, stored } = entry
     if (kind !== 'network' || !this.addressSuccession?.hasEntryIn(vrf, spanOfEntry(entry)))
       return false
-    return this.#listed
+    const hasOuterRow = this.#listed
       .networksAt(vrf, stored)
-      .every(({ cidr }) => cidr.prefixLength > stored.prefixLength)
+      .some(({ cidr }) => cidr.prefixLength < stored.prefixLength)
+    // Listed hosts go to the parent before they are edited, so that an undo finds them as their steps left them.
+    const hasHostsForParent =
+      this.networks.enclosing(vrf, stored) !== null && this.#listed.hasRowIn(vrf, spanOfEntry(entry))
+    return !hasOuterRow && !hasHostsForParent
   }
 
   #protectRefused(vrf: string, row: PlannedRow): void {
@@ -241,7 +245,8 @@ export class SourcePlan {
       yield null
     }
     if (this.networkSuccession) yield* this.networkSuccession.pair(free, isDue)
-    if (this.addressSuccession) yield* this.addressSuccession.pair(free, isDue)
+    // A line that was not read may still list a host at its old address.
+    if (this.addressSuccession && this.isComplete) yield* this.addressSuccession.pair(free, isDue)
   }
 
   /** Plans an entry that the listing does not plainly have at its place. */

@@ -31,8 +31,6 @@ import { markEntry } from '../sources/marking.js'
 import { removeEntry } from '../sources/removal.js'
 import { checkStepOfSource, notForSources } from '../sources/step-guard.js'
 import { isSourceStep, type SourceStep } from '../sources/steps.js'
-import { isSuccessionStep, type SuccessionStep } from '../sources/succession/steps.js'
-import { runSuccessionStep } from '../sources/succession/succession.js'
 import { guardedNetworkOf, revisionAsLeft } from './give-back.js'
 import { refuseUngrantedStep } from './grants.js'
 import { importBlock, importClaim, importReservation } from './import-claims.js'
@@ -52,6 +50,8 @@ import {
   type UndoRecord,
   type VlanLink,
 } from './steps.js'
+import { isSuccessionStep, type SuccessionStep } from './succession/steps.js'
+import { runSuccessionStep } from './succession/succession.js'
 
 /** `undoRecord` names the entity that the step `made`, or has a command that changes it `back`; null if unchanged. */
 export type StepOutcome = { readonly decision: Decision; readonly undoRecord: UndoRecord | null }

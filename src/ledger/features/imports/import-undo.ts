@@ -32,15 +32,15 @@ import { bringBack } from '../restoring/bring-back.js'
 import { undoMark } from '../sources/marking.js'
 import { undoRemoval } from '../sources/removal-undo.js'
 import type { SourceUndo } from '../sources/steps.js'
-import { undoResize } from '../sources/succession/resizing.js'
-import { returnPredecessors } from '../sources/succession/returning.js'
-import type { ClearUndo, ResizeUndo } from '../sources/succession/steps.js'
 import { giveBack, revisionAsLeft, undoNetwork } from './give-back.js'
 import { refuseUngrantedStep } from './grants.js'
 import { applyEdit } from './import-edits.js'
 import { freeMentioned } from './import-kept.js'
 import { undoCommandFor } from './previous-values.js'
 import type { RowUndoRecord } from './steps.js'
+import { undoResize } from './succession/resizing.js'
+import { returnPredecessors } from './succession/returning.js'
+import type { ClearUndo, ResizeUndo } from './succession/steps.js'
 
 type PlainUndoRecord = Exclude<RowUndoRecord, SourceUndo | ResizeUndo | ClearUndo>
 

@@ -36,7 +36,7 @@ import {
   isSuccessionStep,
   type ResizeUndo,
   type SuccessionStep,
-} from '../sources/succession/steps.js'
+} from './succession/steps.js'
 
 /** Allocates in the most specific network containing the address, which an earlier step may have created. */
 export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'> & {

@@ -15,8 +15,8 @@ import { untilBatchIsFull } from '../../core/size-limit.js'
 import { FOLLOW_VERSION, OUTAGE_VERSION } from '../../declarations/command-versions.js'
 import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { PendingRows } from '../failures/pending-rows.js'
+import { leavePlaceholder } from '../imports/succession/placeholders.js'
 import { expireReservation } from '../reservations/reservations.js'
-import { leavePlaceholder } from '../sources/succession/placeholders.js'
 
 /**
  * Nothing ends while the cluster's time is being corrected. A hold that begins in this batch does not end in it.

@@ -99,7 +99,7 @@ t.test(
     const { runner } = await startRunner(t)
     const reserved = async () => (await runner.ask('GET reservations')).json
     const cases = [
-      ['192.168.0.253-192.168.1.2,', '192.168.0.253-254,'],
+      ['192.168.0.253-255,', '192.168.0.253-254,'],
       ['192.168.0.253 or so,db-1', '192.168.0.253,db-1'],
     ] as const
     for (const [faulty, corrected] of cases)

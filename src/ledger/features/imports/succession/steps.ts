@@ -2,7 +2,7 @@
 // address which every version of the listing has is never free, not even if the step is refused.
 
 import type { Command } from '../../../core/commands.js'
-import type { ClaimEditStep, ClaimStep, ReserveStep, VlanLink } from '../../imports/steps.js'
+import type { ClaimEditStep, ClaimStep, ReserveStep, VlanLink } from '../steps.js'
 
 /**
  * What a step ends at its place. The source's own addresses and ranges there always end. Reservations are named,
