@@ -67,9 +67,14 @@ async function makeDocumentedChanges(node: TestNode): Promise<void> {
   }
 }
 
+/** An entry that has passed to another network keeps its mask, which the export spells out as a custom field. */
+const SPELLED_MASK =
+  /custom_fields (was absent, is \{"mask_length":\d+\}|> mask_length was absent, is \d+)$/
+
 function compare(expected: Answers, found: Answers, fail: Fail): void {
   for (const pattern of Object.keys({ ...expected, ...found }))
     for (const difference of differences(expected[pattern] ?? {}, found[pattern] ?? {})) {
+      if (SPELLED_MASK.test(differenceText(difference))) continue
       const field = difference.path.slice(1).find(key => !/^\d+$/.test(key)) ?? 'its items'
       fail(`${pattern} differs in ${field}`, differenceText(difference))
     }
