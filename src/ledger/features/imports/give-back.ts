@@ -11,7 +11,11 @@ import { type Decision, done } from '../../core/decision.js'
 import { checkDhcpOff } from '../../core/dhcp/dhcp-guards.js'
 import type { Network } from '../../core/entities.js'
 import type { Taken } from '../../core/taken.js'
-import { GIVE_BACK_VERSION, IMPORT_EDIT_VERSION } from '../../declarations/command-versions.js'
+import {
+  GIVE_BACK_VERSION,
+  IMPORT_EDIT_VERSION,
+  KEPT_LABELS_VERSION,
+} from '../../declarations/command-versions.js'
 import { CHANGES_PER_REVISION } from '../../declarations/limits.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { restoreAllocation } from '../allocations/restoring.js'
@@ -182,11 +186,13 @@ function handBack(context: CommandContext, node: NetworkNode): boolean {
   const { parent } = node
   if (parent === null) return false
   let isDone = false
+  context.isReverting = context.version >= KEPT_LABELS_VERSION
   context.atomically(() => {
     // The parent gets the gateway only if that was its own.
     isDone = handOverWithoutGateway(context, node, parent) === null
     return isDone
   })
+  context.isReverting = false
   return isDone
 }
 

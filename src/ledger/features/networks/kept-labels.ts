@@ -98,7 +98,10 @@ export function planLabelsAfterReshaping(
   const heirs = [...neighbours]
     .filter(node => !replaced.has(node))
     .map(node => ({ node, inherited: cidrContains(target, node.network) ? inside : outside }))
-  return checkContents(context, plan, inside) ?? planUnlessRestored(heirs)
+  // The undo of an import hands back only what its network had adopted, so those return to their former labels.
+  const returnsContents = context.isReverting && sources.length > 1
+  const refused = returnsContents ? null : checkContents(context, plan, inside)
+  return refused ?? planUnlessRestored(heirs)
 }
 
 /** Nothing but the running undo has changed the network since the undone revision, so it returns to its former labels. */
