@@ -204,7 +204,8 @@ export class SourcePlan {
       .some(({ cidr }) => cidr.prefixLength < stored.prefixLength)
     // Listed hosts go to the parent before they are edited, so that an undo finds them as their steps left them.
     const hasHostsForParent =
-      this.networks.enclosing(vrf, stored) !== null && this.#listed.hasRowIn(vrf, spanOfEntry(entry))
+      this.networks.enclosing(vrf, stored) !== null &&
+      this.#listed.hasRowIn(vrf, spanOfEntry(entry))
     return !hasOuterRow && !hasHostsForParent
   }
 
