@@ -121,7 +121,8 @@ export class RangeRows {
     if (wanted.cells !== null && !isScopeItem(item) && nearlyFills(range, network.cidr))
       note.push(clause('row-fills', { cidr: formatCidr(network.cidr) }))
     for (const piece of pieces) {
-      const [first, last] = [formatAddress(family, piece.first), formatAddress(family, piece.last)]
+      const first = formatAddress(family, piece.first)
+      const last = formatAddress(family, piece.last)
       const part = { ...item, first, last }
       if (family === 4 && isScopeItem(item) && !item.own)
         yield* this.addresses.dynamic.clear(wanted, vrf, piece)
