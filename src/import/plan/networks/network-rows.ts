@@ -94,15 +94,19 @@ export class NetworkRows {
     const known = this.state.network(vrf, item.cidr)
     if (known !== null) return this.update(vrf, known, item)
     const succession = this.merger.source?.networkSuccession
-    const predecessor = succession?.predecessorOf(vrf, item.cidr)
-    if (!succession || !predecessor) return this.#planNew(vrf, item, row)
-    const { stored, isResized } = predecessor
-    const added = this.#planNew(vrf, inheriting(item, stored), row)
+    if (!succession) return this.#planNew(vrf, item, row)
+    const predecessor = succession.predecessorOf(vrf, item.cidr)
+    const added = this.#planNew(vrf, predecessor ? inheriting(item, predecessor.stored) : item, row)
     const made = this.networks.findPlanned(vrf, item.cidr)
     if (made === null) return added
-    if (!isResized) return succession.following(stored, made, added)
+    if (predecessor === null) return succession.freeingGateway(made, added)
+    const { stored, isResized } = predecessor
+    if (!isResized) {
+      const note = clause('row-inherits-from', { cidr: formatCidr(stored) })
+      return withNote(succession.freeingGateway(made, added), note)
+    }
     const edited = this.update(vrf, { ...stored, ...cidrFrom(item.cidr) }, item)
-    return succession.resizing(stored, made, edited)
+    return succession.freeingGateway(made, succession.resizing(stored, made, edited))
   }
 
   #planNew(vrf: string, item: NetworkItem, row: number): Verdict {

@@ -17,9 +17,9 @@ export function stepOn(
   type: 'source.adopt' | 'source.mark-missing' | 'source.mark-listed' | 'source.remove',
   { kind, stored }: SourceEntry,
 ): ImportCommand {
-  // An earlier step of the run may have taken the network's gateway away.
-  if (kind === 'network' && type === 'source.mark-missing')
-    return { type, kind, id: stored.id, ifRevision: null }
+  // An earlier step of the run may have edited the network, for example by taking its gateway away.
+  const isMark = type === 'source.mark-missing' || type === 'source.mark-listed'
+  if (kind === 'network' && isMark) return { type, kind, id: stored.id, ifRevision: null }
   return { type, kind, id: stored.id, ifRevision: stored.revision }
 }
 

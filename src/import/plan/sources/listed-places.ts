@@ -155,9 +155,13 @@ export class ListedPlaces {
   hasRowIn(vrf: string, span: Span): boolean {
     return (
       this.#hasHole(vrf, span) ||
-      this.#ranges.overlapping(vrf, span).length > 0 ||
+      this.hasRangeIn(vrf, span) ||
       this.#reservedSpans.overlapping(vrf, span).length > 0
     )
+  }
+
+  hasRangeIn(vrf: string, span: Span): boolean {
+    return this.#ranges.overlapping(vrf, span).length > 0
   }
 
   /** The addresses in the span that a new network cannot give to a host, and that have no row. */

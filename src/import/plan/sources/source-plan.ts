@@ -10,6 +10,7 @@ import {
   holdersOf,
   type ImportCommand,
   isDhcpLease,
+  parseAddress,
   type Reservation,
   type Span,
 } from '../../../ledger/index.js'
@@ -101,6 +102,7 @@ export class SourcePlan {
     }
     requireNoRenamedVrf(this.terms, this.networks.state, unsettled, this.#listed.vrfNames)
     yield* this.#pair(unsettled)
+    const named = yield* this.#pinNamed(unsettled)
     /** The free parts of a refused VPC have one reason, and count as one entry. */
     const reasons = new Set<string | null>()
     for (const entry of unsettled) {
@@ -108,7 +110,7 @@ export class SourcePlan {
       const { kind, stored } = entry
       const endsWithNetwork = kind === 'reservation' && !ownNetworks.get(stored.networkId)
       if (isPart(entry) && (endsWithNetwork || this.#listed.mayBeLeftOut(entry))) continue
-      const fate = this.#decide(entry)
+      const fate = this.#decide(entry, named)
       if (kind === 'network') ownNetworks.set(stored.id, fate !== 'missing')
       const isFreePart = kind === 'reservation' && isReservedForCloud(stored.reason)
       if (isFreePart && reasons.has(stored.reason)) continue
@@ -214,6 +216,20 @@ export class SourcePlan {
     const takesAddresses = ['address', 'range', 'reservation'].includes(row.type)
     if (takesAddresses && this.refusedAddresses.length < OTHER_ROWS_MAX)
       this.refusedAddresses.push(...addressesOfRow(vrf, row))
+    if (takesAddresses) this.#noteObstacle(vrf, row)
+  }
+
+  /**
+   * An address that is reserved or lies in a range must stay taken whoever has it now. A refused host alone makes the
+   * source no heir, because the entry there is another host, which its owner must still be able to move or rename.
+   */
+  #noteObstacle(vrf: string, { type, value }: PlannedRow): void {
+    const address = parseAddress(value)
+    if (address === null) return
+    const span = { family: address.family, first: address.value, last: address.value }
+    if (type !== 'reservation' && !this.#listed.hasRangeIn(vrf, span)) return
+    const holder = this.networks.holderAt(vrf, span.family, span, null)
+    if (holder !== undefined) this.noteCovered(vrf, holder)
   }
 
   /** An import reservation stands for a refused row. It gives way to that row by itself, and otherwise ends with it. */
@@ -250,8 +266,26 @@ export class SourcePlan {
     if (this.addressSuccession && this.isComplete) yield* this.addressSuccession.pair(free, isDue)
   }
 
+  /** Finds the entries that rows without an address name. Their networks must stay too, so this precedes all decisions. */
+  *#pinNamed(unsettled: readonly SourceEntry[]): Generator<null, Set<SourceEntry>> {
+    const named = new Set<SourceEntry>()
+    if (this.#rowsWithoutPlace.size === 0) return named
+    const succession = this.addressSuccession
+    for (const entry of unsettled) {
+      yield null
+      const isResized = entry.kind === 'network' && this.networks.resized.has(entry.stored.id)
+      if (isResized || succession?.isMoving(entry) || succession?.isPinned(entry)) continue
+      const namedAt = this.#rowNaming(entry)
+      if (namedAt === undefined) continue
+      this.#namedEntries.set(namedAt, entry)
+      succession?.pin(entry)
+      named.add(entry)
+    }
+    return named
+  }
+
   /** Plans an entry that the listing does not plainly have at its place. */
-  #decide(entry: SourceEntry): Fate {
+  #decide(entry: SourceEntry, named: ReadonlySet<SourceEntry>): Fate {
     const { kind, vrf, stored } = entry
     const succession = this.addressSuccession
     if (kind === 'network' && this.networks.resized.has(stored.id)) {
@@ -261,13 +295,8 @@ export class SourcePlan {
     const isCovered = kind !== 'network' && this.#listed.covers(vrf, spanOfEntry(entry))
     // The listing of another site may have the same host names, so a host that leaves an address counts as missing.
     if (succession?.isMoving(entry)) return isCovered ? 'listed' : 'missing'
+    if (named.has(entry)) return 'stays'
     if (succession?.isPinned(entry)) return isCovered ? 'listed' : 'stays'
-    const namedAt = this.#rowNaming(entry)
-    if (namedAt !== undefined) {
-      this.#namedEntries.set(namedAt, entry)
-      succession?.pin(entry)
-      return 'stays'
-    }
     const isHost = kind === 'allocation' && stored.kind === 'address'
     if (succession && isHost && !succession.isReplaced(entry)) {
       this.#clearMark(entry)
@@ -286,7 +315,6 @@ export class SourcePlan {
 
   /** A row that has the entry's name but no address is more likely a fault in a template than a removal. */
   #rowNaming({ kind, stored }: SourceEntry): number | undefined {
-    if (this.#rowsWithoutPlace.size === 0) return undefined
     const hostname = kind === 'allocation' ? stored.hostname : null
     const name = hostname ?? (kind === 'reservation' ? stored.reason : stored.description)
     return name ? this.#rowsWithoutPlace.get(nameKey(name)) : undefined

@@ -3,6 +3,7 @@
 // that also ends or moves what was there.
 import {
   type Allocation,
+  addressBits,
   type Clearing,
   claimText,
   holdersOf,
@@ -101,10 +102,15 @@ export class AddressSuccession {
   }
 
   /** Why the network is still needed by a host that cannot leave it; null if there is none. */
-  whyNeeded(network: SourceEntry): Clause | null {
+  whyNeeded(network: Extract<SourceEntry, { kind: 'network' }>): Clause | null {
+    const { vrf, stored: outer } = network
+    const isAdoptedBySubnet = ({ family, first }: Allocation): boolean =>
+      this.listed
+        .networksAt(vrf, { family, first, prefixLength: addressBits(family) })
+        .some(({ cidr }) => cidr.prefixLength > outer.prefixLength)
     const host = this.#pinned
-      .overlapping(network.vrf, spanOfEntry(network))
-      .find(({ stored }) => stored.networkId === network.stored.id)
+      .overlapping(vrf, spanOfEntry(network))
+      .find(({ stored }) => stored.networkId === outer.id && !isAdoptedBySubnet(stored))
     return host ? clause('row-host-cannot-leave', { host: entryName(host) }) : null
   }
 

@@ -13,7 +13,7 @@ import { withoutRanges } from '../../addresses/ranges.js'
 import type { NetworkPlanner, NewNetwork } from '../../networks/networks.js'
 import { networkStep } from '../../steps.js'
 import type { Step } from '../../types.js'
-import { type Verdict, withNote } from '../../verdict.js'
+import type { Verdict } from '../../verdict.js'
 import { gatewayRemoval } from '../entry-rows.js'
 import type { ListedNetwork, ListedPlaces } from '../listed-places.js'
 import type { SourceEntry } from '../types.js'
@@ -30,6 +30,8 @@ export class NetworkSuccession {
   readonly #predecessors = new Map<string, Predecessor>()
   /** The networks that are to be resized, until their rows are planned. */
   readonly #waitingIds = new Set<number>()
+  /** The source's networks that the listing no longer has, and that no other source takes over. */
+  readonly #unlistedIds = new Set<number>()
 
   constructor(
     private readonly networks: NetworkPlanner,
@@ -43,6 +45,7 @@ export class NetworkSuccession {
     for (const entry of entries) {
       if (entry.kind !== 'network') continue
       const { vrf, stored } = entry
+      this.#unlistedIds.add(stored.id)
       const container = grownContainerOf(state, this.listed, vrf, stored)
       const rows = container ? [container] : successorsOf(state, this.listed, vrf, stored)
       for (const row of rows) {
@@ -61,17 +64,23 @@ export class NetworkSuccession {
     return this.#predecessors.get(`${vrf} ${cidr}`) ?? null
   }
 
-  /** A new network cannot enclose a gateway other than its own, so the predecessor gives that up first. */
-  following(stored: Network, made: NewNetwork, added: Verdict): Verdict {
-    const gateway = gatewayOf(stored)
+  /** A new network cannot enclose a gateway other than its own, so an unlisted network around it gives that up first. */
+  freeingGateway(made: NewNetwork, verdict: Verdict): Verdict {
+    const { step } = verdict
+    if (step === null || this.#unlistedIds.size === 0) return verdict
+    const { state, resized } = this.networks
+    const outer = state.surroundings(made.command.vrf, made.command.cidr, 0).containing.at(-1)
+    if (outer === undefined || !this.#unlistedIds.has(outer.id) || resized.has(outer.id))
+      return verdict
+    const gateway = gatewayOf(outer)
     const isReplaced =
       gateway !== null &&
-      made.cidr.prefixLength > stored.prefixLength &&
       rangeContains(networkRange(made.cidr), { first: gateway, last: gateway }) &&
       gateway !== this.networks.gatewayOf({ cidr: made.cidr, made })
     // The step is not copied, because its command is a getter.
-    if (isReplaced && added.step) Object.assign(added.step, { first: [gatewayRemoval(stored.id)] })
-    return withNote(added, clause('row-inherits-from', { cidr: formatCidr(stored) }))
+    if (isReplaced)
+      Object.assign(step, { first: [gatewayRemoval(outer.id), ...(step.first ?? [])] })
+    return verdict
   }
 
   /** @param edited what the row says about the fields of `stored` */

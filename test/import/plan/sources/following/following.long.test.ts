@@ -5,6 +5,18 @@ import { play } from './play.js'
 import { scenarioOf } from './scenario.js'
 import { failureText } from './shrink.js'
 
+/** Seeds that have found rare faults, which the usual run does not reach. */
+const RARE_CASES: Readonly<Record<string, number>> = {
+  'a missing network is resized and listed again': 50_018,
+  'a new network encloses the gateway of an unlisted one': 50_120,
+  'a host whose row has lost its address keeps its network': 50_151,
+  'a network is split around a host that cannot move': 60_037,
+  "a refused row in a range lies on another source's host": 60_073,
+}
+
+for (const [name, seed] of Object.entries(RARE_CASES))
+  t.test(name, async t => t.same([...(await play(scenarioOf(seed))).faults.values()], []))
+
 t.test('a source keeps its rules while its listing is edited at random', async t => {
   const runs = { succeeded: 0, failed: 0 }
   for (let seed = testSeed; seed < testSeed + cases(120); seed++) {
