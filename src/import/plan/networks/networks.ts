@@ -58,6 +58,8 @@ export class NetworkPlanner {
   readonly deleted = new Set<number>()
   /** Those of `deleted` that continue in another size. Their successors are planned as new networks. */
   readonly resized = new Set<number>()
+  /** Those of `deleted` that are gone before any network is made or resized. */
+  readonly deletedEarly = new Set<number>()
   /** Whether a source's run may end the hold, because an earlier run has caused it. */
   yieldsHold: (held: Allocation) => boolean = () => false
 
@@ -140,7 +142,8 @@ export class NetworkPlanner {
   /** Whether the address lies in a subnet of `outer` that is deleted only after the networks have been made. */
   liesInDeletedSubnet(vrf: string, outer: Cidr, address: Address): boolean {
     const known = this.deleted.size === 0 ? null : this.state.networkAt(vrf, address)
-    if (known === null || this.resized.has(known.id)) return false
+    if (known === null || this.resized.has(known.id) || this.deletedEarly.has(known.id))
+      return false
     return this.deleted.has(known.id) && known.prefixLength > outer.prefixLength
   }
 

@@ -17,7 +17,7 @@ import { mayBeGateway, type NetworkPlanner } from '../networks/networks.js'
 import type { PlannedRow, Step } from '../types.js'
 import type { Verdict } from '../verdict.js'
 import { gatewayRemoval, rowOf, spanOfEntry, stepOn } from './entry-rows.js'
-import type { ListedPlaces } from './listed-places.js'
+import type { ListedNetwork, ListedPlaces } from './listed-places.js'
 import { SpanIndex } from './span-index.js'
 import type { SourceEntry, SourceTerms } from './types.js'
 import type { VpcPlacement } from './vpc-placement.js'
@@ -70,7 +70,9 @@ export class UnlistedEntries {
     const { released, cancelled, deleted } = this.networks
     const removed = { allocation: released, reservation: cancelled, network: deleted }
     removed[kind].add(stored.id)
-    const phase = kind === 'network' ? 'prune' : 'source'
+    const isEarly = kind !== 'network' || this.#blocksGatewayOfResized(entry.vrf, stored)
+    if (kind === 'network' && isEarly) this.networks.deletedEarly.add(stored.id)
+    const phase = isEarly ? 'source' : 'prune'
     const step: Step = {
       phase,
       command: stepOn('source.remove', entry),
@@ -102,7 +104,7 @@ export class UnlistedEntries {
     this.#rows.sort((one, other) => depthOf(other.entry) - depthOf(one.entry))
     for (const { entry, verdict } of this.#rows) {
       const { step } = verdict
-      const isDeferred = step !== null && verdict.result === 'remove' && isLate(entry)
+      const isDeferred = step?.phase === 'prune' && isLate(entry)
       yield rowOf(entry, isDeferred ? { ...verdict, step: { ...step, phase: 'scope' } } : verdict)
     }
   }
@@ -126,11 +128,22 @@ export class UnlistedEntries {
     )
   }
 
-  /** A gateway that is taken away stays reserved, so a row that needs its address finds that protected. */
+  /** Whether the network has the address of a gateway that the network around it gets as a part of its resize. */
+  #blocksGatewayOfResized(vrf: string, cidr: Cidr): boolean {
+    const { resized, state } = this.networks
+    const hasGateway = ({ cidr: outer, gateway }: ListedNetwork): boolean =>
+      outer.prefixLength < cidr.prefixLength &&
+      gateway !== null &&
+      mayBeGateway(addressFrom(gateway), cidr)
+    if (resized.size === 0 || !this.listed.networksAt(vrf, cidr).some(hasGateway)) return false
+    return state.surroundings(vrf, formatCidr(cidr), 0).containing.some(({ id }) => resized.has(id))
+  }
+
+  /** A gateway that is taken away stays reserved, so its address is protected until a row or a network takes it. */
   #keepingGateway({ kind, vrf, stored }: SourceEntry): Pick<Step, 'first'> {
     const gateway = kind === 'network' ? gatewayOf(stored) : null
     if (gateway === null || this.terms.version < FOLLOW_VERSION) return {}
-    if (!this.listed.hasRowIn(vrf, { family: stored.family, first: gateway, last: gateway }))
+    if (!this.listed.covers(vrf, { family: stored.family, first: gateway, last: gateway }))
       return {}
     return { first: [gatewayRemoval(stored.id)] }
   }

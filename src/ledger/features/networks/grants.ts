@@ -44,6 +44,9 @@ import { seenParentOf } from './network-deletion.js'
 import { commonSupernet, subtreeOf } from './network-reshaping.js'
 import { vlanOf, vlanWithId } from './vlan-links.js'
 
+/** This many former gateways are skipped in the search for other reservations, which limits the rows read. */
+const FORMER_GATEWAYS_MAX = 16
+
 export function ofNewNetwork(
   context: GrantCheckContext,
   command: Command<'network.create'>,
@@ -217,8 +220,11 @@ function occupying(
   const gateway = parent && gatewayOf(parent.network)
   const changesParent =
     ranges.length > 0 || (gateway !== null && first <= gateway && gateway <= last)
-  const reserved = reservationsAt(context, { node: parent, vrfId, cidr }, 1)
-  const adopts = changesParent || reserved.length > 0 || (claim !== undefined && !isInBlock)
+  const reserved = reservationsAt(context, { node: parent, vrfId, cidr }, FORMER_GATEWAYS_MAX + 1)
+  // A former gateway belongs to nobody. It is often left by the caller's own network, which must be able to return.
+  const isReserved =
+    reserved.length > FORMER_GATEWAYS_MAX || reserved.some(one => !one.isFormerGateway)
+  const adopts = changesParent || isReserved || (claim !== undefined && !isInBlock)
   if (!adopts) return { places: [place], what: () => formatCidr(cidr), size }
   const creators = () => [
     ...(changesParent ? [from?.network.creatorId ?? null] : []),

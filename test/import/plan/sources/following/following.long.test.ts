@@ -12,6 +12,8 @@ const RARE_CASES: Readonly<Record<string, number>> = {
   'a host whose row has lost its address keeps its network': 50_151,
   'a network is split around a host that cannot move': 60_037,
   "a refused row in a range lies on another source's host": 60_073,
+  'a network grows around a missing subnet that has its gateway': 60_248,
+  "a member's network returns to the place of its former gateway": 60_374,
 }
 
 for (const [name, seed] of Object.entries(RARE_CASES))
