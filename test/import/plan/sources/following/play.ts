@@ -108,6 +108,7 @@ class Player {
       run,
       before: this.#now,
       grants: site.grants(),
+      isDhcp: this.scenario.format === 'dhcpd' && run.source === 'first',
       otherListing: memory.listings[run.source === 'first' ? 'second' : 'first'],
       released: memory.released,
     }

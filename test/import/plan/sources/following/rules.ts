@@ -124,7 +124,7 @@ function offeredAddresses({ run, grants, after }: Result): string[] {
   )
 }
 
-function unsecuredRows({ run, after, isSuccess }: Result): string[] {
+function unsecuredRows({ run, after, isSuccess, isDhcp }: Result): string[] {
   if (!isSuccess) return []
   const isAsListed = (row: Row): boolean => {
     const own = after.entries.filter(one => one.source === run.source)
@@ -137,7 +137,9 @@ function unsecuredRows({ run, after, isSuccess }: Result): string[] {
     return there.every(one => !one.isMissing && hasFields(one))
   }
   return run.listing
-    .filter(row => !isBlank(row) && !(isSecured(row, run.listing, after) && isAsListed(row)))
+    .filter(
+      row => !isBlank(row) && !(isSecured(row, run.listing, after, isDhcp) && isAsListed(row)),
+    )
     .map(row => {
       const isNetwork = row.kind === 'network'
       const there = (isNetwork ? after.networks : after.contents).filter(one => overlaps(one, row))

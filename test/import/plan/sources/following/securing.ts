@@ -24,6 +24,8 @@ export type Situation = {
   readonly run: Run
   readonly before: Snapshot
   readonly grants: readonly Span[]
+  /** Whether the listing is a DHCP server's configuration, whose ranges are scopes. */
+  readonly isDhcp: boolean
   /** The listing of the other source's last run. */
   readonly otherListing: Listing
   /** See `Memory.released`. */
@@ -31,7 +33,7 @@ export type Situation = {
 }
 
 /** The entry may belong to anybody. */
-export function isSecured(row: Row, listing: Listing, now: Snapshot): boolean {
+export function isSecured(row: Row, listing: Listing, now: Snapshot, isDhcp = false): boolean {
   if (row.kind === 'network') return now.networks.some(one => isSameSpan(one, row))
   if (row.kind === 'host') {
     const host = now.hostAt(row.first)
@@ -45,7 +47,7 @@ export function isSecured(row: Row, listing: Listing, now: Snapshot): boolean {
     now.isGateway(address) || singles.some(({ first }) => first === address)
   // A DHCP server skips the addresses that others have in its range.
   const pieces = now.contents.filter(one => overlaps(one, row) && isRangePiece(one))
-  const isScope = pieces.length === 0 || pieces.some(isOfDhcp)
+  const isScope = isDhcp || pieces.length === 0 || pieces.some(isOfDhcp)
   const isCovered = (address: number): boolean =>
     isScope ? now.isTaken(address) : now.at(address).some(isRangePiece)
   return addressesIn(row).every(address => isHole(address) || isCovered(address))
