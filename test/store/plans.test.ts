@@ -7,6 +7,9 @@ import { PageQueries } from '../../src/store/reads/page-queries.js'
 import { SqliteReads } from '../../src/store/reads/sqlite-reads.js'
 import { SqliteRows } from '../../src/store/rows.js'
 import { hashState } from '../../src/store/scan/state-hash.js'
+import { ChangeTable } from '../../src/store/search-index/indexing/change-table.js'
+import type { OccupantRows } from '../../src/store/search-index/indexing/occupant-rows.js'
+import { openSearchIndexDatabase } from '../../src/store/search-index/search-index-database.js'
 import { SqliteDhcpRows } from '../../src/store/tables/dhcp-rows.js'
 import { SqliteHolderRows } from '../../src/store/tables/holder-rows.js'
 import { SqliteNameRows } from '../../src/store/tables/name-rows.js'
@@ -81,6 +84,17 @@ t.test('query plans use indexes, and neither scan nor sort', async t => {
       `${detail} in ${sql}`,
     )
   }
+  db.close()
+})
+
+t.test('the search index prunes its history without a table scan', async t => {
+  const db = openSearchIndexDatabase(null)
+  const prepared = recordStatements(db)
+  new ChangeTable(db, {} as OccupantRows)
+  const prunes = prepared.filter(sql => /^DELETE .*position <= /.test(sql))
+  t.equal(prunes.length, 4)
+  for (const [detail, sql] of plansOf(db, prunes))
+    t.match(detail, /^(SEARCH |LIST SUBQUERY|CREATE BLOOM FILTER)/, `${detail} in ${sql}`)
   db.close()
 })
 

@@ -1,9 +1,11 @@
 // Rows of idempotency records: the outcome of the first request with each Idempotency-Key. `scopeHash` identifies the
 // key, and `requestHash` the request that used it. The table is ordered by time, so new rows share a page. If it were
 // ordered by hash, each insert would dirty a different page. `KeyIndex` finds the time for a key.
+
 import type { IdempotencyRecord, PruneBatch } from '../../ledger/index.js'
 import { decodeOutcome, encodeOutcome } from '../codec/outcome-codec.js'
 import { KeyIndex } from '../keys/key-index.js'
+import { limitedDelete } from '../limited-delete.js'
 import type { Database, Statement } from '../open.js'
 import type { State } from './state-row.js'
 
@@ -31,9 +33,9 @@ export class IdempotencyRows {
     this.#keysAfter = db.prepare('SELECT scope_hash FROM idempotency WHERE time_ms > ?')
     this.#put = db.prepare('INSERT INTO idempotency VALUES (?, ?, ?, ?)')
     this.#capTimes = db.prepare('UPDATE idempotency SET time_ms = ? WHERE time_ms > ?')
+    const key = 'time_ms, scope_hash'
     this.#prune = db.prepare(
-      `DELETE FROM idempotency WHERE (time_ms, scope_hash) IN (
-         SELECT time_ms, scope_hash FROM idempotency WHERE time_ms < ? ORDER BY time_ms, scope_hash LIMIT ?)`,
+      limitedDelete({ table: 'idempotency', key, where: 'time_ms < ?', orderBy: key }),
     )
   }
 

@@ -1,5 +1,7 @@
 // Deletes per-user rows that are too old or whose user or notification rule was deleted, a batch at a time.
+
 import type { PersonalRows } from '../../ledger/index.js'
+import { limitedDelete } from '../limited-delete.js'
 import type { Database, Statement } from '../open.js'
 import { linkTables } from '../records/stored-tables.js'
 import type { SqliteJobRows } from './job-rows.js'
@@ -104,9 +106,6 @@ function ownedRows(
 ): OwnedRows {
   return {
     deletedOwnerIds: orphanedOwnerIds(db, { table, column, owners }),
-    delete: db.prepare(
-      `DELETE FROM ${table} WHERE (${key}) IN
-         (SELECT ${key} FROM ${table} WHERE ${column} = ? ORDER BY ${key} LIMIT ?)`,
-    ),
+    delete: db.prepare(limitedDelete({ table, key, where: `${column} = ?`, orderBy: key })),
   }
 }

@@ -1,6 +1,8 @@
 // Writes history to the search index: each change's filter columns and affected address ranges ("places"), and daily
 // counts of allocations and releases.
+
 import type { Change } from '../../../ledger/index.js'
+import { limitedDelete } from '../../limited-delete.js'
 import type { Database, Statement } from '../../open.js'
 import { packChangePosition } from '../../tables/change-encoding.js'
 import { numberOfPool, subjectOf } from './change-subjects.js'
@@ -12,6 +14,12 @@ import { addressCountOf, RegionDayTable } from './region-day-table.js'
 import { RowInserter } from './row-inserter.js'
 import { SiteTable } from './site-table.js'
 
+const KEYS_OF_PRUNED_TABLES = {
+  audit: 'position',
+  places: 'class, first, position',
+  sites: 'space, first, position',
+  losses: 'host, position',
+} as const
 const DAY_MS = 86_400_000
 
 export class ChangeTable {
@@ -49,8 +57,8 @@ export class ChangeTable {
       key: ['day', 'network_id', 'vrf_id'],
       amounts: ['allocated', 'released', 'addresses_allocated', 'addresses_released'],
     })
-    this.#prune = ['audit', 'places', 'sites', 'losses'].map(table =>
-      db.prepare(`DELETE FROM ${table} WHERE position <= ? ORDER BY position LIMIT ?`),
+    this.#prune = Object.entries(KEYS_OF_PRUNED_TABLES).map(([table, key]) =>
+      db.prepare(limitedDelete({ table, key, where: 'position <= ?', orderBy: 'position' })),
     )
     this.#regionDays = new RegionDayTable(db)
     this.#pruneDays = db.prepare('DELETE FROM days WHERE day < ?')
