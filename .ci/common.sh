@@ -61,10 +61,8 @@ apt_install() {
 conda() {
   [ -x "$1/bin/$2" ] || install "${*:3}" timeout 300 micromamba create -y -q -p "$1" -c conda-forge "${@:3}"
 }
-# `npm test` runs on the machine's Node, the oldest that we support. The other tiers run on the one that README recommends.
-on_node24() { PATH="/opt/node24/bin:$PATH" "$@"; }
 # The upgrade tests and test/programs compare with the last release.
-build_last_release() { on_node24 node bin/build-release.mjs >"$notes/older-program"; }
+build_last_release() { node bin/build-release.mjs >"$notes/older-program"; }
 
 # install_and_build [COMMAND]: the command installs further programs. Exits if anything could not be installed.
 install_and_build() {
@@ -73,14 +71,8 @@ install_and_build() {
     echo "ci: installing ${missing[*]}"
     install "Debian's packages" apt_install "${missing[@]}" &
   fi
-  {
-    conda /opt/node24 node nodejs=24
-    # conda-forge's Node has no startup snapshot, without which starting a node takes nearly twice as long.
-    .ci/startup-snapshot/add /opt/node24 || echo 'ci: Node 24 has no startup snapshot, so the tests take longer' >&2
-    install 'the last release' build_last_release &
-    "$@"
-    wait
-  } &
+  install 'the last release' build_last_release &
+  "$@" &
   npm run build # If it fails, npm test tries again and reports it.
   wait
   if [ -s "$notes/not-installed" ]; then
@@ -88,9 +80,8 @@ install_and_build() {
     echo "0 passed, $(wc -l <"$notes/not-installed") failed"
     exit 1
   fi
-  IPAM_OLDEST_NODE=$(dirname "$(command -v node)")
   IPAM_OLDER_PROGRAM=$(cat "$notes/older-program")
-  export IPAM_OLDEST_NODE IPAM_OLDER_PROGRAM
+  export IPAM_OLDER_PROGRAM
 }
 
 # run_tests OPTION...: runs `npm test`, and keeps its output for `finish`.

@@ -3,6 +3,9 @@
 import { readFileSync, writeSync } from 'node:fs'
 import { installPlugin } from '../src/drivers/cni/install.js'
 import { runPlugin } from '../src/drivers/cni/plugin.js'
+import { exitIfNodeIsTooOld } from './prepare/node-version.mjs'
+
+exitIfNodeIsTooOld()
 
 const USAGE = `ipam-cni is a CNI plugin: a container runtime runs it, with CNI_COMMAND set.
 To copy it and its Node to the runtime's plugins: ipam-cni install /opt/cni/bin`

@@ -1,6 +1,9 @@
 #!/usr/bin/env node
 // Entry point of `ipam`. It sets no V8 flags, as any flag makes Node recompile its built-in modules on every start.
 import { loadPart } from './load-part.js'
+import { exitIfNodeIsTooOld } from './prepare/node-version.mjs'
+
+exitIfNodeIsTooOld()
 
 // SIGHUP asks a node to reload its files, and must not end one that is still loading the program. Such an early request
 // needs no action, because `serve` installs its own listener before it reads any of those files.

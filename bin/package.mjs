@@ -7,7 +7,10 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { missingDebianTool, writeDeb } from './package/deb.mjs'
 import { checkNode } from './package/node.mjs'
 import { manifest, writeTree } from './package/tree.mjs'
+import { exitIfNodeIsTooOld } from './prepare/node-version.mjs'
 import { fail, root } from './prepare/steps.mjs'
+
+exitIfNodeIsTooOld()
 
 const MB = 1e6
 // npm runs scripts in the project's root, and says in INIT_CWD where it was called.

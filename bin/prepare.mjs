@@ -6,19 +6,14 @@ import { accessSync, constants } from 'node:fs'
 import { buildManual } from './manual/build.mjs'
 import { compileAddons } from './prepare/addons.mjs'
 import { build } from './prepare/build.mjs'
+import { exitIfNodeIsTooOld } from './prepare/node-version.mjs'
 import { installPackages } from './prepare/packages.mjs'
 import { fail, root, Steps } from './prepare/steps.mjs'
 import { buildWeb } from './prepare/web.mjs'
 
-const NODE_MAJOR_MIN = 20
+exitIfNodeIsTooOld()
 
 const purpose = process.argv[2] ?? 'tests'
-if (Number(process.versions.node.split('.')[0]) < NODE_MAJOR_MIN) {
-  fail(
-    `Node ${process.versions.node} is too old: install Node ${NODE_MAJOR_MIN} or newer (https://nodejs.org).`,
-  )
-}
-
 const steps = new Steps()
 try {
   await installPackages(steps, purpose)

@@ -2,14 +2,14 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
-import { runtimePackages, sqliteDriver } from '../prepare/runtime.mjs'
+import { runtimePackages, SQLITE_DRIVER } from '../prepare/runtime.mjs'
 import { root } from '../prepare/steps.mjs'
 import { filesIn, readManifest } from './files.mjs'
 
 const require = createRequire(join(root, 'package.json'))
 
 /** Dependencies that only install or compile their package. */
-const INSTALLERS = ['prebuild-install', 'napi-macros', 'node-addon-api', '@scarf/scarf']
+const INSTALLERS = ['napi-macros', 'node-addon-api', '@scarf/scarf']
 
 const CODE = /\.([cm]?js|json)$/
 const UNUSED_FOLDER = /^(tests?|examples?|benchmarks?|bin|build|deps|scripts|tools|browser)\//
@@ -20,7 +20,7 @@ const NEEDED = {
   '@fontsource-variable/source-sans-3': /^unicode\.json$|-wght-normal\.woff2$/,
   'swagger-ui-dist': /^(swagger-ui\.css|swagger-ui-bundle\.js|favicon-32x32\.png)$/,
   pdfkit: /^js\/(pdfkit\.node\.mjs$|standard-fonts\/.*\.cjs$|data\/.*\.icc$)/,
-  fontkit: /^dist\/module\.mjs$/,
+  fontkit: /^dist\/node\/.*\.js$/,
   jschardet: /^build\/index\.cjs$/,
   'node-xlsx': /^dist\/[^/]*\.cjs$/,
 }
@@ -50,7 +50,7 @@ export function runtimeModules() {
 
 /** Each addon chooses among its binaries by platform, C library and Node. Loading it shows the choice. */
 function loadBinaries() {
-  ;new (require(sqliteDriver.name))(':memory:').close()
+  ;new (require(SQLITE_DRIVER))(':memory:').close()
   for (const name of ['classic-level', '@node-rs/argon2', '@node-rs/crc32', 'msgpackr'])
     require(name)
   return Object.keys(require.cache).filter(path => path.endsWith('.node'))

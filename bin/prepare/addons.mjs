@@ -2,16 +2,16 @@
 // another Node version or machine.
 import { createRequire } from 'node:module'
 import { availableParallelism } from 'node:os'
-import { basename, dirname, join } from 'node:path'
-import { installAgain, installSqlite12, runNpm } from './packages.mjs'
-import { SQLITE_12, SQLITE_13, sqliteDriver } from './runtime.mjs'
+import { dirname, join } from 'node:path'
+import { installAgain, runNpm } from './packages.mjs'
+import { SQLITE_DRIVER } from './runtime.mjs'
 import { root } from './steps.mjs'
 
 /** Finds packages as the built program does. */
 const require = createRequire(join(root, 'dist', 'program', 'node.cjs'))
 
 /** npm can compile these locally; the others are only available prebuilt. */
-const compiled = [sqliteDriver.name, 'classic-level']
+const compiled = [SQLITE_DRIVER, 'classic-level']
 const prebuilt = ['@node-rs/argon2', '@node-rs/crc32']
 
 /** Parts of SQLite that the program does not use, and so need not be compiled. */
@@ -32,8 +32,7 @@ export async function compileAddons(steps) {
 }
 
 export async function compileIfNeeded(steps, name) {
-  if (name === SQLITE_12.name) await installSqlite12(steps)
-  const label = name === sqliteDriver.name ? 'compiling SQLite' : `compiling ${name}`
+  const label = name === SQLITE_DRIVER ? 'compiling SQLite' : `compiling ${name}`
   if (!loads(name)) await steps.during(label, () => compile(steps, name, label))
 }
 
@@ -68,15 +67,15 @@ async function compile(steps, name, label) {
 function compileCommand(name) {
   const folder = dirname(require.resolve(`${name}/package.json`))
   // It has no install script, as it brings binaries for the common platforms.
-  if (name === SQLITE_13.name) return ['run', 'build-release', '--prefix', folder]
-  return ['rebuild', basename(folder), '--prefix', dirname(dirname(folder))]
+  if (name === SQLITE_DRIVER) return ['run', 'build-release', '--prefix', folder]
+  return ['rebuild', name, '--prefix', dirname(dirname(folder))]
 }
 
 function loads(name) {
   try {
     const addon = require(name)
     // The native code is not loaded until a database is opened.
-    if (name === sqliteDriver.name) new addon(':memory:').close()
+    if (name === SQLITE_DRIVER) new addon(':memory:').close()
     return true
   } catch {
     return false

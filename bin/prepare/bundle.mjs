@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { basename, dirname, join, relative, sep } from 'node:path'
+import { NODE_MAJOR_MIN } from './node-version.mjs'
 import { esbuildPackage } from './packages.mjs'
 import { unbundledPackages } from './runtime.mjs'
 import { root } from './steps.mjs'
@@ -89,7 +90,7 @@ const common = {
   entryNames: '[name]',
   bundle: true,
   platform: 'node',
-  target: 'node20',
+  target: `node${NODE_MAJOR_MIN}`,
   external: unbundledPackages,
   sourcemap: true,
   sourcesContent: false,

@@ -3,6 +3,7 @@
 import { copyFileSync, mkdirSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
+import { NODE_MAJOR_MIN } from './node-version.mjs'
 import { esbuildPackage } from './packages.mjs'
 import { root } from './steps.mjs'
 
@@ -17,7 +18,7 @@ export async function buildClient() {
     bundle: true,
     packages: 'external',
     platform: 'node',
-    target: 'node20',
+    target: `node${NODE_MAJOR_MIN}`,
     format: 'esm',
     logLevel: 'silent',
   })

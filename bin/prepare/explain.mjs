@@ -35,9 +35,7 @@ const LAST_LINES = 10
  * @param printed its output
  */
 export function explain(what, outcome, printed, logFile) {
-  // A failed download of prebuilt SQLite is never the cause, as it falls back to compiling.
-  const relevant = printed.replace(/^prebuild-install .*$/gm, '')
-  const [, cause] = causes.find(([pattern]) => pattern.test(relevant)) ?? []
+  const [, cause] = causes.find(([pattern]) => pattern.test(printed)) ?? []
   const lastLines = printed.trimEnd().split('\n').slice(-LAST_LINES).join('\n')
   return `${what} failed: ${cause ?? `${outcome}\n${lastLines}`}\nAll that was printed: ${logFile}`
 }

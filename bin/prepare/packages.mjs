@@ -1,10 +1,8 @@
 // Installs packages when node_modules does not match package-lock.json. Dev dependencies are skipped if only the
 // program is needed: the test runner, linter and type checker are four fifths of the download.
-import { cpSync, existsSync, readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { SQLITE_12, sqliteDriver } from './runtime.mjs'
 import { root } from './steps.mjs'
 
 /** Alias for esbuild, which is needed even when --omit=dev skips all dev dependencies. */
@@ -30,9 +28,7 @@ export async function installPackages(steps, purpose) {
   // Keep dev dependencies if they are already installed; npm would otherwise remove them.
   const forDevelopers = purpose === 'tests' || isInstalled('tap')
   const isLockCurrent = ['', ...manifest.workspaces].every(folder => matchesLock(folder, lock))
-  // Version 13 of the driver is missing if the packages were installed on an older Node.
-  const hasDriver = sqliteDriver === SQLITE_12 || isInstalled(sqliteDriver.name)
-  const hasTools = esbuildPackage() !== null && hasDriver
+  const hasTools = esbuildPackage() !== null
   if (isLockCurrent && hasTools && isComplete(lock, installed, forDevelopers)) return
   // Called from `npm install`, which has just installed the packages.
   if (purpose === 'package' && esbuildPackage() !== null) return
@@ -52,27 +48,6 @@ function matchesLock(folder, lock) {
   return ['dependencies', 'optionalDependencies', 'devDependencies'].every(list =>
     isDeepStrictEqual(manifest[list], lock?.packages[folder]?.[list]),
   )
-}
-
-/** Installs version 12 of the driver from its lock file if it is missing or outdated. Does not compile it. */
-export async function installSqlite12(steps) {
-  const source = join('bin', 'prepare', 'sqlite-12')
-  if (isComplete(readJson(join(source, 'package-lock.json')), installedSqlite12(), false)) return
-  const target = join(root, 'node_modules', SQLITE_12.folder)
-  for (const file of ['package.json', 'package-lock.json'])
-    cpSync(join(root, source, file), join(target, file))
-  const what = 'installing SQLite'
-  const args = ['ci', '--ignore-scripts', '--prefix', target]
-  await steps.during(what, () => runNpm(steps, args, { what, installsInto: [target] }))
-}
-
-/** @returns npm's record of the installation that the program would load, or null if there is none */
-function installedSqlite12() {
-  try {
-    return createRequire(import.meta.url)(`${SQLITE_12.folder}/node_modules/.package-lock.json`)
-  } catch {
-    return null
-  }
 }
 
 /** Forces a reinstall of packages that npm considers installed. */

@@ -1,5 +1,5 @@
 # docker build -f deploy/docker/Dockerfile -t ipam .     (in a clone). Adds 108 MB, fping and ip to the image of Node.
-ARG NODE=24-bookworm
+ARG NODE=26-bookworm
 
 # The full image has git, which tells the build its commit. Nothing is compiled.
 FROM docker.io/library/node:${NODE} AS build

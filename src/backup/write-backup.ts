@@ -36,5 +36,7 @@ export async function* writeBackup(
 
 /** Hashes off the main thread, because each chunk would block the event loop for milliseconds. */
 async function digest(bytes: Uint8Array): Promise<string> {
-  return Buffer.from(await webcrypto.subtle.digest('SHA-256', bytes)).toString('hex')
+  // Web Crypto refuses shared memory, which a chunk never is.
+  const chunk = bytes as Uint8Array<ArrayBuffer>
+  return Buffer.from(await webcrypto.subtle.digest('SHA-256', chunk)).toString('hex')
 }

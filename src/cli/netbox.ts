@@ -75,7 +75,7 @@ class Forbidden extends CommandError {}
 export async function readNetBox(
   netbox: NetBox,
   onProgress: (text: string) => void,
-): Promise<{ readonly name: string; readonly bytes: Uint8Array }> {
+): Promise<{ readonly name: string; readonly bytes: Uint8Array<ArrayBuffer> }> {
   const lists: { [endpoint: string]: readonly unknown[] } = {}
   const notKept: { [endpoint: string]: number } = {}
   const forbidden: string[] = []

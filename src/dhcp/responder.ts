@@ -1,7 +1,7 @@
 // Handles one parsed DHCP message: selects its scope, dispatches on the message type, and encodes and addresses the
 // reply. Sockets are left to server.ts, and the clock is injected.
 
-import type { Registry } from 'prom-client'
+import type { Registry } from '@prometheus-io/client'
 import { formatIpv4, isDhcpOn, type Network } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import type { DhcpDecision } from '../service/index.js'

@@ -1,7 +1,7 @@
 // The I/O side of the DHCP server. It receives packets, queues them until a linearizable read confirms that this node's
 // state is current, passes them to the responder, and sends the replies.
 import type { RemoteInfo, Socket } from 'node:dgram'
-import type { Registry } from 'prom-client'
+import type { Registry } from '@prometheus-io/client'
 import { formatIpv4, type MemberDhcp, parseIpv4 } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import { addTally } from '../observe/index.js'

@@ -16,7 +16,7 @@ export class QueryConnection {
 
   constructor(host: string, port: number) {
     this.#socket = connect({ host, port, noDelay: true })
-    this.#socket.on('data', bytes => this.#receive(bytes))
+    this.#socket.on('data', (bytes: Buffer) => this.#receive(bytes))
     this.#socket.on('error', (error: NodeJS.ErrnoException) =>
       this.#waiting?.reject(new Error(error.code ?? error.message)),
     )

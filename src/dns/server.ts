@@ -1,5 +1,5 @@
 // Takes questions from the sockets, lets them wait for a linearizable read, and answers them.
-import type { Registry } from 'prom-client'
+import type { Registry } from '@prometheus-io/client'
 import { allowList } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import { addGauge, addTally } from '../observe/index.js'

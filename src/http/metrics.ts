@@ -1,6 +1,6 @@
 // HTTP metrics. A `HistogramSeries` is one series of a histogram: the counts for one set of labels. Each route caches its series,
 // which avoids a label lookup per request.
-import { Counter, Gauge, type Metric, type Registry } from 'prom-client'
+import { Counter, Gauge, type Metric, type Registry } from '@prometheus-io/client'
 import { FastHistogram, type HistogramSeries } from '../lib/index.js'
 
 const SECONDS_BUCKETS = [

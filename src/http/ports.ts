@@ -1,5 +1,5 @@
 // What the HTTP layer needs from the node.
-import type { Registry } from 'prom-client'
+import type { Registry } from '@prometheus-io/client'
 import type { Webhook } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import type { ClusterFacts, Service, ServiceClock } from '../service/index.js'

@@ -1,7 +1,7 @@
 // The statistics of event loop lag, under prom-client's names. prom-client would wake an idle process 100 times a second
 // to sample it; here the samples come from a timer that runs anyway.
 import { createHistogram, type Histogram } from 'node:perf_hooks'
-import { Gauge, type Registry } from 'prom-client'
+import { Gauge, type Registry } from '@prometheus-io/client'
 
 const MICROSECONDS = 1e6
 /** Over the samples since the last scrape. */

@@ -1,5 +1,11 @@
 // The process's prom-client registry. It starts with Node's default metrics, and each module adds its own.
-import { Counter, collectDefaultMetrics, Gauge, type Metric, type Registry } from 'prom-client'
+import {
+  Counter,
+  collectDefaultMetrics,
+  Gauge,
+  type Metric,
+  type Registry,
+} from '@prometheus-io/client'
 import { FastHistogram, type HistogramSeries } from '../lib/index.js'
 import { standardError, standardOutput } from './line-output.js'
 import { SlicedRegistry } from './sliced-registry.js'

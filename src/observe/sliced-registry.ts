@@ -1,5 +1,5 @@
 // prom-client collects and prints all metrics in one piece, which blocks the event loop if there are very many series.
-import { Registry } from 'prom-client'
+import { Registry } from '@prometheus-io/client'
 
 type SlicedGauge = {
   readonly name: string

@@ -87,10 +87,8 @@ export class ApplyLoop {
 
   /** The core adopts a new membership before the state machine stores it and before later entries are applied. */
   #withMembership(entry: Entry): ApplyEntry {
-    const { index, term, kind, timeMs, data } = entry
     const { core } = this.#dependencies
-    const membership = kind === 'membership' ? core.applyMembershipChange(entry) : null
-    // Avoid spread: in Node 20, `{ ...entry, more }` gives each object its own hidden class, which slows reads.
-    return { index, term, kind, timeMs, data, membership }
+    const membership = entry.kind === 'membership' ? core.applyMembershipChange(entry) : null
+    return { ...entry, membership }
   }
 }

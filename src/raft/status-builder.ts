@@ -32,7 +32,7 @@ export class StatusBuilder {
     this.#sources = sources
   }
 
-  /** Written field by field: Node 20 copies an object with `...` many times slower, and this is called often. */
+  /** Written field by field, which is faster than copying with `...`, because this is called often. */
   build(
     core: RaftNodeStatus,
     isRunning: boolean,

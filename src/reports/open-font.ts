@@ -7,7 +7,7 @@ export function openFont(path: string): Font {
   if (opened.type !== 'TTC' && opened.type !== 'DFont') return opened as Font
   const faces = (opened as FontCollection).fonts
   // Simplified Chinese faces have names like NotoSansCJKsc-Regular or HiraginoSansGB-W3.
-  const chinese = faces.find(({ postscriptName }) => /sc-|GB/.test(postscriptName))
+  const chinese = faces.find(({ postscriptName }) => /sc-|GB/.test(postscriptName ?? ''))
   const face = chinese ?? faces[0]
   if (face === undefined) throw new Error(`${path} holds no font.`)
   return face

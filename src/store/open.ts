@@ -9,12 +9,6 @@ export type Statement<
   Row = unknown,
 > = SqliteDatabase.Statement<Parameters, Row>
 
-/**
- * Version 13 ships its binaries, but crashes a Node without Node-API 10 (before 22.14). Such a Node uses version 12,
- * which is installed in node_modules/.sqlite-12. bin/prepare/runtime.mjs applies the same rule.
- */
-export const DRIVER: string =
-  Number(process.versions.napi) >= 10 ? 'better-sqlite3' : '.sqlite-12/node_modules/better-sqlite3'
 /** "IPAM" in the file header, so that another program's database is never mistaken for ours. */
 export const APPLICATION_ID = 0x4950414d
 /** How long a statement waits for another program's lock. A node's own threads take turns without it. */
@@ -69,7 +63,7 @@ export function withDatabase<T>(
  */
 export function connect(source: string | Buffer, options: SqliteDatabase.Options = {}): Database {
   try {
-    Connection ??= connectionClass(createRequire(import.meta.url)(DRIVER))
+    Connection ??= connectionClass(createRequire(import.meta.url)('better-sqlite3'))
     return new Connection(source, options)
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException

@@ -1,7 +1,7 @@
 // Tests the backup format: a backup reads back unchanged in chunks of any size, and any wrong or missing byte is
 // detected and located.
 import { createHash } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { encodeHeader, encodeTrailer, sha256 } from '../../src/backup/format.js'
 import {
   BackupDamagedError,
@@ -86,7 +86,7 @@ t.test('a backup reads back unchanged, in chunks of any size', async t => {
 
 t.test('any single changed byte is detected', async t => {
   const file = await backupOf(sampleState(3000))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(file.length - 1), fc.integer({ min: 1, max: 255 }), (at, mask) => {
       const damaged = Buffer.from(file)
       damaged.writeUInt8(damaged.readUInt8(at) ^ mask, at)
@@ -99,7 +99,7 @@ t.test('any single changed byte is detected', async t => {
 
 t.test('a truncated file is distinguished from a corrupt one', async t => {
   const file = await backupOf(sampleState(3000))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(file.length - 1), length => {
       const { code, message } = damageOf(file.subarray(0, length))
       // Below 15 bytes, too little of the header is left to recognize a backup.

@@ -6,7 +6,7 @@ import { fork } from 'node:child_process'
 import { createServer } from 'node:http'
 import { type AddressInfo, connect } from 'node:net'
 import { fileURLToPath } from 'node:url'
-import { Registry } from 'prom-client'
+import { Registry } from '@prometheus-io/client'
 import {
   KeyRing,
   nativeArgon2,

@@ -2,8 +2,8 @@
 // tables and caches, and 2,048 times more to be counted, in batches of 16. Two are also counted beside 100,000 of their
 // kind: only in a large table does each row that comes in random order dirty a page of its own.
 import { createHash } from 'node:crypto'
+import { Registry } from '@prometheus-io/client'
 import dnsPacket from 'dns-packet'
-import { Registry } from 'prom-client'
 import { DnsServer } from '../../src/dns/index.js'
 import {
   COMMAND_VERSION,

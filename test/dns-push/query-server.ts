@@ -17,7 +17,7 @@ export async function startQueryServer(
   const server = createServer(socket => {
     sockets.add(socket)
     socket.on('error', () => {})
-    socket.on('data', bytes => {
+    socket.on('data', (bytes: Buffer) => {
       const { id, questions = [] } = streamDecode(bytes) ?? {}
       const packet = respond(questions[0]?.name ?? '', questions[0]?.type ?? '')
       if (packet === 'hang up') socket.destroy()

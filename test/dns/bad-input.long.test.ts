@@ -44,7 +44,9 @@ async function connected({ host, port }: DnsAddress): Promise<Socket> {
 /** @returns the ids of the answers that came until the server closed the connection */
 async function idsUntilClosed(socket: Socket): Promise<number[]> {
   const chunks: Buffer[] = []
-  await new Promise(closed => socket.on('data', chunk => chunks.push(chunk)).on('close', closed))
+  await new Promise(closed =>
+    socket.on('data', (chunk: Buffer) => chunks.push(chunk)).on('close', closed),
+  )
   const [bytes, ids] = [Buffer.concat(chunks), [] as number[]]
   for (let at = 0; at < bytes.length; at += 2 + bytes.readUInt16BE(at))
     ids.push(bytes.readUInt16BE(at + 2))

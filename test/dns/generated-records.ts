@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { bytesOfData, numberOfType, readData, typeOfNumber } from '../../src/ledger/index.js'
 import { isFailure } from '../../src/lib/index.js'
 
@@ -87,9 +87,9 @@ const samples: fc.Arbitrary<Sample> = fc.oneof(
 )
 
 /** As release 1.3.0 would store them, each once. */
-export function generatedRecords(count: number, seed: number): Sample[] {
+export async function generatedRecords(count: number, seed: number): Promise<Sample[]> {
   const stored = new Map<string, Sample>()
-  for (const sample of fc.sample(samples, { numRuns: count, seed, unbiased: true })) {
+  for (const sample of await fc.sample(fc.noBias(samples), { numRuns: count, seed })) {
     const read = readData('corp.example', sample)
     if (!isFailure(read)) stored.set(`${sample.type} ${read.data}`, { type: sample.type, ...read })
   }

@@ -1,7 +1,7 @@
 // While zones and hosts change, a zone whose transfer differs has a new serial, and each IXFR leads to the whole zone.
 
 import { deepStrictEqual } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readDifference } from '../../src/dns/transfer/difference.js'
 import type { Command, Zone, ZoneEntry } from '../../src/ledger/index.js'
 import { move, vrf } from '../ledger/reshaping.js'
@@ -137,12 +137,9 @@ async function checkSecondaries(steps: readonly Command[]): Promise<number> {
 
 t.test('secondaries follow random changes of zones and hosts', async t => {
   let differenceCount = 0
-  const property = fc.asyncProperty(
-    fc.array(commands, { maxLength: 60, size: 'max' }),
-    async steps => {
-      differenceCount += await checkSecondaries(steps)
-    },
-  )
+  const property = fc.property(fc.array(commands, { maxLength: 60, size: 'max' }), async steps => {
+    differenceCount += await checkSecondaries(steps)
+  })
   await fc.assert(property, runs(150))
   t.ok(differenceCount > 0)
 })

@@ -1,6 +1,6 @@
 // Tests our CSV writer against csv-stringify, and the refusal of a cell that no workbook can hold.
 import { stringify } from 'csv-stringify/sync'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { columnsOf } from '../../src/export/entry.js'
 import { cellsOf } from '../../src/export/formats/table.js'
 import {
@@ -21,7 +21,7 @@ const byLibrary = (rows: unknown[][]) =>
 
 t.test('rows are written as csv-stringify writes them', async t => {
   const rows = fc.array(fc.array(fc.oneof(text, fc.integer(), fc.constant(null)), { minLength: 1 }))
-  const samples = fc.sample(rows, { numRuns: 300, seed: 1 })
+  const samples = await fc.sample(rows, { numRuns: 300, seed: 1 })
   t.strictSame(samples.map(csvText), samples.map(byLibrary))
 })
 
@@ -34,9 +34,8 @@ t.test('so are entries, without the fields that have no column', async t => {
     fc.dictionary(text, text),
   )
   const fields = fc.dictionary(fc.constantFrom(...columnsOf(entryKinds)), value)
-  const entries = fc
-    .sample(fields, { numRuns: 500, seed: 2 })
-    .map(each => ({ entry: 'address', ...each }) as Entry)
+  const drawn = await fc.sample(fields, { numRuns: 500, seed: 2 })
+  const entries = drawn.map(each => ({ entry: 'address', ...each }) as Entry)
   for (const kinds of [entryKinds, ['address'] as const]) {
     const zones = { domain: null, reverseZone: null, servedZone: null }
     const writer = formats.csv.open({ kinds, revision: 1, warnings: new Warnings(), ...zones })

@@ -1,7 +1,7 @@
 // Tests that exports round-trip: importing one into an empty cluster gives the same state, and importing it again
 // changes nothing.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Test } from 'tap'
 import { jobSubmitContext } from '../../src/effects/job-commands.js'
 import { entryKinds } from '../../src/export/index.js'
@@ -133,7 +133,7 @@ async function importFile(t: Test, server: Server, file: Uint8Array | string) {
 }
 
 t.test('random states round-trip through CSV, XLSX and JSON', async t => {
-  const states = fc.sample(company, { numRuns: 6, seed: 20261223 })
+  const states = await fc.sample(company, { numRuns: 6, seed: 20261223 })
   for (const [at, state] of states.entries()) {
     const first = await startImportServer(t)
     await importFile(t, first, JSON.stringify({ revision: 1, entries: entriesOf(state) }))
@@ -280,7 +280,7 @@ type Row = { readonly row: number; readonly value: string }
 
 t.test('after random commands, everything round-trips', async t => {
   // EXPORT_LIVES sets the number of random command sequences.
-  const histories = fc.sample(fc.array(anyCommand, { minLength: 60, maxLength: 60 }), {
+  const histories = await fc.sample(fc.array(anyCommand, { minLength: 60, maxLength: 60 }), {
     ...{ numRuns: Number(process.env.EXPORT_LIVES ?? 5), seed: 24 },
   })
   const seen = new Set<string>()

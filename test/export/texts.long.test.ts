@@ -1,6 +1,6 @@
 // Tests that our own formats give back every text unchanged, in every field that holds one.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Test } from 'tap'
 import { entriesOfExport } from '../support/export-entries.js'
 import { startImportServer } from '../support/import-server.js'
@@ -32,7 +32,8 @@ const texts = fc.record({
   }),
 })
 
-const entries = fc.sample(texts, { numRuns: 40, seed: 16 }).flatMap((sample, at) => {
+const drawn = await fc.sample(texts, { numRuns: 40, seed: 16 })
+const entries = drawn.flatMap((sample, at) => {
   const { name, owner, location, description, tags, custom_fields } = sample
   const common = { description, tags, custom_fields }
   const [vrf, pool] = [`${name}${at}`, `${at}${name}`]

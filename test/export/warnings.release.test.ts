@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Ajv } from 'ajv'
 import { parse } from 'csv-parse/sync'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Test } from 'tap'
 import { type Entry, type FormatName, formats, Warnings } from '../../src/export/index.js'
 import type { Warning } from '../../src/export/warnings.js'
@@ -103,7 +103,7 @@ t.test('files with random names load, and every host is in them or has a warning
   const name = fc
     .array(fc.constantFrom(...pieces, ...'ab12.-_', '.example.com'), { minLength: 1, maxLength: 5 })
     .map(parts => parts.join(''))
-  const lists = fc.sample(fc.array(name, { minLength: 240, maxLength: 240 }), {
+  const lists = await fc.sample(fc.array(name, { minLength: 240, maxLength: 240 }), {
     numRuns: Number(process.env.EXPORT_LIVES ?? 4),
     seed: 38,
   })

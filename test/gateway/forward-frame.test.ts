@@ -1,6 +1,6 @@
 // Tests the codec of the frames in which a follower forwards commands to the leader: round trips and invalid input.
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   decodeForwardFrame,
   encodeForwardFrame,
@@ -35,7 +35,7 @@ function comparable(frame: ForwardFrame | null) {
 }
 
 t.test('a frame survives encoding and decoding', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(frame, frame => {
       assert.deepEqual(comparable(decodeForwardFrame(encodeForwardFrame(frame))), comparable(frame))
     }),
@@ -44,7 +44,7 @@ t.test('a frame survives encoding and decoding', async () => {
 })
 
 t.test('arbitrary bytes decode to null or to a valid frame', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 64 }), bytes => {
       const decoded = decodeForwardFrame(bytes)
       // Random bytes may happen to be a valid frame, which must then survive a round trip.
@@ -55,7 +55,7 @@ t.test('arbitrary bytes decode to null or to a valid frame', async () => {
 })
 
 t.test('decoding a truncated or corrupted frame never throws', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(frame, fc.nat(), fc.nat(255), (frame, at, value) => {
       const bytes = encodeForwardFrame(frame)
       const place = at % bytes.length
@@ -100,7 +100,7 @@ t.test(
         size: 'max',
       }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, sizes => {
         const commands = sizes.map((size, sequence) => ({ sequence, bytes: new Uint8Array(size) }))
         const parts = splitIntoFrames(commands)

@@ -1,7 +1,7 @@
 // Tests the two linearizability checks: `checkLinearizable` searches for a valid order of the operations, and
 // `checkRevisions` verifies the order that their revisions give. Both must accept correct histories (`makeValidHistory`,
 // on the network `range`) and reject planted faults, and the search must agree with brute force.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { cases, isDeep, runs } from '../support/depth.js'
 import { seededRandom } from '../support/seeded-random.js'
 import { t } from '../support/tap.js'
@@ -115,7 +115,7 @@ const operation = fc
 t.test('the search agrees with trying every order', async t => {
   const verdicts = { yes: 0, no: 0 }
   const tiny = { ...range, last: '10.0.0.2' }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { minLength: 1, maxLength: 5 }), operations => {
       const history: History = { networks: [tiny], operations }
       const byForce = isLinearizableByForce(history)

@@ -2,7 +2,7 @@
 // and a client that returns responses as text and JSON.
 
 import type { AddressInfo } from 'node:net'
-import { Registry } from 'prom-client'
+import { Registry } from '@prometheus-io/client'
 import type { Test } from 'tap'
 import {
   type Argon2,

@@ -1,5 +1,5 @@
 // The rate limiter without a server: counting requests in windows, and queueing those over the limit.
-import { Counter } from 'prom-client'
+import { Counter } from '@prometheus-io/client'
 import type { Test } from 'tap'
 import type { Call } from '../../src/http/call.js'
 import { LimitQueues, QueuedRequestCap } from '../../src/http/limits/limit-queues.js'

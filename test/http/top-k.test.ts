@@ -1,5 +1,5 @@
 // Property test: `TopK` keeps the same items as sorting everything and taking the first k.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { TopK } from '../../src/http/lists/top-k.js'
 import { runs } from '../support/depth.js'
 import { t } from '../support/tap.js'
@@ -13,7 +13,7 @@ type Dated = { readonly id: number; readonly timeMs: number }
 const newestFirst = (one: Dated, other: Dated) => other.timeMs - one.timeMs || other.id - one.id
 
 t.test('a page of the top k equals the same page of the sorted list', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(items, fc.nat({ max: 70 }), fc.integer({ min: 1, max: 20 }), (all, skip, limit) => {
       const best = new TopK(skip + limit, newestFirst)
       for (const item of all) best.add(item)

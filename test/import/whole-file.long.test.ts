@@ -1,6 +1,6 @@
 // Tests that the networks of an import are decided from all rows, whatever their order.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { noChoices } from '../../src/import/choices.js'
 import { english, type Sentence } from '../../src/import/clauses/clause.js'
 import { makePlan, type PlanningState, type PlanOptions } from '../../src/import/index.js'
@@ -120,7 +120,7 @@ t.test('shuffled rows give the same networks, addresses and notes', async t => {
     .chain(rows =>
       fc.tuple(fc.constant(rows), fc.shuffledSubarray(rows, { minLength: rows.length })),
     )
-  for (const orders of fc.sample(files, { numRuns: 200, seed: 38 })) {
+  for (const orders of await fc.sample(files, { numRuns: 200, seed: 38 })) {
     const [one, other] = orders.map(lines => {
       const { rows: _rows, ...outcome } = plan(rows => {
         for (const [at, { kind, third, fourth, prefixLength, vlanId }] of lines.entries()) {

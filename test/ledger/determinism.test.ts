@@ -1,5 +1,5 @@
 // Replaying the same log must give the same results and state, with or without restarts.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Ledger, type LogEntryStamp, type Outcome, type Request } from '../../src/ledger/index.js'
 import { runs } from '../support/depth.js'
 import { MemoryRows } from '../support/memory-rows.js'
@@ -86,7 +86,7 @@ function queryAll(ledger: Ledger, rows: MemoryRows) {
 }
 
 t.test('the same log gives the same answers, rows and history on every node', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(histories, fc.integer({ min: 1, max: 9 }), (steps, reopenEvery) => {
       const { log, ...wanted } = playAndRecord(steps)
       t.strictSame(replay(log, 0), wanted, 'without restarts')

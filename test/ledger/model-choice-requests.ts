@@ -1,5 +1,5 @@
 // Random commands that leave the choice of the network to the ledger, and that label networks for them.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { ANY_NETWORK, type Command, type NetworkChoice } from '../../src/ledger/index.js'
 import { dualStack } from './dual-stack-commands.js'
 import { allocate, childNetwork } from './world.js'

@@ -1,6 +1,6 @@
 // Commands that keep addresses, for the model tests. Random ones are drawn blindly, then "aimed" at addresses that other
 // commands are likely to want.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type Command,
   formatAddress,

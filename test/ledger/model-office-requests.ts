@@ -1,6 +1,6 @@
 // Random subnet and gateway commands for the model tests. Values are drawn without regard to the state,
 // then "aimed": rewritten to refer to entities that exist. `Targets` lists those entities.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   addressBits,
   type Command,

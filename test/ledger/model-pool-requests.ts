@@ -1,6 +1,6 @@
 // Random pool, block, number and transaction commands for the model tests. Values are first generated without
 // regard to the state, then "aimed": rewritten to refer to `Targets`, the entities that exist.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type Command,
   formatCidr,

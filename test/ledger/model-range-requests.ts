@@ -1,6 +1,6 @@
 // Random commands about ranges, addresses outside networks, `allUsable` and named VLANs, for the model tests. Values
 // are drawn blindly, then "aimed": rewritten to refer to entities that exist.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Address, type Command, formatAddress, parseAddress } from '../../src/ledger/index.js'
 import type { Targets } from './model-requests.js'
 import { addressIn } from './model-reservation-requests.js'

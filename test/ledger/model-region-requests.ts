@@ -1,6 +1,6 @@
 // Random country, region and host commands for the model tests. A region is a 10.X.Y.0/24 network; X identifies its
 // country. Values are drawn without looking at the state, then "aimed": rewritten to refer to entities that exist.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Command, TagItem } from '../../src/ledger/index.js'
 import type { Targets } from './model-requests.js'
 import { reserve } from './office.js'

@@ -1,7 +1,7 @@
 // Random commands for the model tests, confined to 64 IPv4 and 16 IPv6 addresses so that they often collide. Values are
 // drawn blindly, then "aimed": rewritten to refer to entities that exist.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type Address,
   type Allocation,

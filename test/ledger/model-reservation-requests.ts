@@ -1,6 +1,6 @@
 // Random reservation commands for the model tests: addresses and CIDRs inside, around and outside networks. Values are
 // drawn blindly, then "aimed": rewritten to refer to entities that exist.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   addressBits,
   type Cidr,

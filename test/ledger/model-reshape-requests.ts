@@ -1,6 +1,6 @@
 // Random commands that resize, split, merge and move networks, for the model tests. Values are drawn blindly, then
 // "aimed": rewritten to refer to entities that exist. Until then, ids are indexes and prefix lengths are relative.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   addressBits,
   type Command,

@@ -1,6 +1,6 @@
 // Runs random command sequences through the ledger and a slow reference model, comparing outcomes, queries, rows and
 // history records (Changes) after every command. A claim is an allocation that is live or on hold.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Reservation } from '../../src/ledger/core/claims/reservation.js'
 import { allocationImage } from '../../src/ledger/core/history/images.js'
 import { imageOf } from '../../src/ledger/declarations/record.js'
@@ -276,7 +276,7 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
 
 const leaseSteps = fc.array(fc.tuple(fc.nat(36), fc.nat(83), fc.nat(9)), { minLength: 60 })
 
-const properties: Readonly<Record<string, fc.IProperty<unknown>>> = {
+const properties: Readonly<Record<string, fc.Property<unknown>>> = {
   'whatever is asked': fc.property(histories, compare),
   'whatever is asked of regions and in them': fc.property(historiesOfRegions, compare),
   'however networks are reshaped': fc.property(historiesOfShapes, compare),
@@ -288,22 +288,39 @@ const properties: Readonly<Record<string, fc.IProperty<unknown>>> = {
 /** Shrinking a long history can take hours, and would hide the failure for that long. */
 const SHRINKING_MS_MAX = 20_000
 
-function checkProperty(
-  property: fc.IProperty<unknown>,
+/** @returns the path of the first case that fails, without shrinking it, or null if all pass */
+async function firstFailure(
+  property: fc.Property<unknown>,
   { numRuns, seed }: ReturnType<typeof runs>,
-): void {
-  const { failed, counterexamplePath } = fc.check(property, { numRuns, seed, endOnFailure: true })
-  if (!failed) return
-  const limit = { interruptAfterTimeLimit: SHRINKING_MS_MAX, markInterruptAsFailure: true }
-  fc.assert(property, { numRuns, seed, ...limit, path: counterexamplePath ?? '' })
+): Promise<string | null> {
+  let path: string | null = null
+  const notePath: fc.Plugin<unknown> = () => ({
+    onAllRunsComplete: ({ failed, counterexamplePath }) => {
+      if (failed) path = counterexamplePath ?? ''
+    },
+  })
+  const unreported = { noDefaultPlugins: true, plugins: [notePath] }
+  await fc.assert(property, { numRuns, seed, endOnFailure: true, ...unreported })
+  return path
+}
+
+async function checkProperty(
+  property: fc.Property<unknown>,
+  { numRuns, seed }: ReturnType<typeof runs>,
+): Promise<void> {
+  const counterexamplePath = await firstFailure(property, { numRuns, seed })
+  if (counterexamplePath === null) return
+  const plugins = [fc.interruptAfterTimeLimit(SHRINKING_MS_MAX, { failOnInterrupt: true })]
+  await fc.assert(property, { numRuns, seed, plugins, path: counterexamplePath })
   throw new Error(`case ${counterexamplePath} of seed ${seed} failed, but not when repeated`)
 }
 
 for (const [name, property] of Object.entries(properties))
   t.test(`${name}, the ledger answers as the model that counts addresses`, async () => {
-    checkProperty(property, runs(RUNS))
+    await checkProperty(property, runs(RUNS))
     // The soak runs at the shallow depth, so that its faults are among the first tenth.
-    for (const seed of foundSeedsOf('model')) checkProperty(property, { numRuns: RUNS / 10, seed })
+    for (const seed of foundSeedsOf('model'))
+      await checkProperty(property, { numRuns: RUNS / 10, seed })
   })
 
 t.test('what chance seldom meets is decided as by the model', async () => {
@@ -321,7 +338,7 @@ if (isDeep)
     for (let round = 1; round <= MORE_ROUNDS_MAX && EXPECTED.some(isUnseen); round++) {
       t.comment(`round ${round}, for ${EXPECTED.filter(isUnseen).join('; ')}`)
       for (const property of Object.values(properties))
-        checkProperty(property, { numRuns: RUNS / 4, seed: testSeed + round })
+        await checkProperty(property, { numRuns: RUNS / 4, seed: testSeed + round })
     }
     for (const what of EXPECTED) t.ok((seen.get(what) ?? 0) > 0, `${what} happened`)
   })

@@ -1,7 +1,7 @@
 // Runs random command sequences (`histories`) on two ledgers, one stored in SQLite and one in memory (`World`), and
 // compares the results.
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Ledger, type Request } from '../../src/ledger/index.js'
 import { isDeep, runs } from '../support/depth.js'
 import { t } from '../support/tap.js'
@@ -12,7 +12,7 @@ import { GENESIS, World } from './world.js'
 
 t.test('on SQLite the ledger gives the same results and history as in memory', async t => {
   let entries = 0
-  fc.assert(
+  await fc.assert(
     fc.property(histories, steps => {
       const world = new World(false)
       const sqlite = openSqliteRows()

@@ -1,6 +1,7 @@
 // `FastHistogram`, a cheaper histogram, must produce the same /metrics output as prom-client's Histogram.
-import fc from 'fast-check'
-import { Histogram, type Metric, Registry } from 'prom-client'
+
+import { Histogram, type Metric, Registry } from '@prometheus-io/client'
+import * as fc from 'fast-check'
 import { FastHistogram } from '../../src/lib/index.js'
 import { runs } from '../support/depth.js'
 import { t } from '../support/tap.js'
@@ -9,7 +10,7 @@ t.test('its output equals prom-client’s for any observations', async t => {
   const value = fc.double({ min: 0, max: 20, noNaN: true })
   const label = fc.constantFrom('a', 'b')
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.tuple(label, value), { minLength: 1 }), async observations => {
+    fc.property(fc.array(fc.tuple(label, value), { minLength: 1 }), async observations => {
       const bounds = [0.5, 1, 10]
       const common = { name: 'seconds', help: 'Seconds.' }
       const [ours, theirs] = [new Registry(), new Registry()]

@@ -1,6 +1,6 @@
 // Tests Ticker, which turns elapsed time into Raft ticks, and EntryClock, which derives an entry's timestamp from the
 // voters' clocks.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { EntryClock } from '../../src/raft/entry-clock.js'
 import type { Membership } from '../../src/raft/index.js'
 import { Ticker } from '../../src/raft/ticker.js'
@@ -168,7 +168,7 @@ t.test('a learner’s clock counts as soon as it becomes a voter', async t => {
 
 t.test('if a majority of clocks is right, entry time lies within their range', async t => {
   const clocks = fc.array(fc.integer({ min: -1_000, max: 1_000 }), { minLength: 3, maxLength: 7 })
-  fc.assert(
+  await fc.assert(
     fc.property(clocks, fc.integer({ min: -1e9, max: 1e9 }), (offsets, wrongOffset) => {
       const voters = offsets.map((_, position) => position + 1)
       const wrongCount = Math.floor((offsets.length - 1) / 2)

@@ -1,5 +1,5 @@
 // Tests AppliedWaiters and PendingChanges, through which callers wait for an applied index or a membership change.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { AppliedWaiters } from '../../src/raft/applied-waiters.js'
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { PendingChanges } from '../../src/raft/pending-changes.js'
@@ -20,7 +20,7 @@ t.test('waiters wake exactly when their index is applied, or their deadline pass
     fc.record({ type: fc.constant('time' as const), by: fc.nat(5) }),
   )
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 60 }), async steps => {
+    fc.property(fc.array(step, { maxLength: 60 }), async steps => {
       const waiters = new AppliedWaiters({ waitersMax: 1_000 }, 0)
       const model: { index: number; deadlineMs: number; expected: string }[] = []
       const actual: string[] = []

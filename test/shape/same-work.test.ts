@@ -17,24 +17,31 @@ type Rule = {
 /** Measurements, and the programs that people start to try new seeds. */
 const NOT_TESTS =
   /^(bench|fixtures)\/|^(soak|sim|ledger\/walk|system\/disk-faults)\/main\.ts$|^shape\/same-work/
-const DRAWS_CASES = /^fc\.(assert|check|sample)$/
+const DRAWS_CASES = /^fc\.(assert|sample)$/
 const HAS_SEED = /\bruns\(|\bseed\b/
 const CHANCE = /Math\.random\b|\brandomInt\(|seed\w* *= .*(Date|performance)\.now\(/i
-const TIME_LIMIT = /interruptAfterTimeLimit|skipAllAfterTimeLimit|secondsMax: (?!null|number)/
+const TIME_LIMIT = /interruptAfterTimeLimit|secondsMax: (?!null|number)/
 const CLOCK_LOOP =
   /(\b(while|for) \(|isOver).*(Date|performance)\.now\(\) *[<>]|(Date|performance)\.now\(\) *[<>].*\bbreak\b/
 
 const rules: readonly Rule[] = [
   {
     name: 'fast-check always gets a seed',
-    isBrokenBy: drawsWithoutSeed,
+    isBrokenBy: code => hasDraw(code, call => !HAS_SEED.test(call.arguments[1]?.getText() ?? '')),
     exceptions: {},
     wrong: [
       'fc.assert(property)',
       'fc.sample(seed, 1)',
-      'fc.check(fc.property(a, seed => f(runs(1))), { numRuns: 5 })',
+      'fc.assert(fc.property(a, seed => f(runs(1))), { numRuns: 5 })',
     ],
     right: ['fc.assert(property, runs(5))', 'fc.sample(a, { numRuns: 5, seed: 1 })'],
+  },
+  {
+    name: 'fast-check is always awaited, or the test would end before its cases',
+    isBrokenBy: code => hasDraw(code, call => !isAwaited(call)),
+    exceptions: {},
+    wrong: ['fc.assert(property, runs(5))', 't.doesNotThrow(() => fc.assert(property, runs(5)))'],
+    right: ['await fc.assert(property, runs(5))', 'await t.resolves(fc.assert(property, runs(5)))'],
   },
   {
     name: 'chance comes from a fixed seed',
@@ -63,7 +70,7 @@ const rules: readonly Rule[] = [
       'system/until.ts': 'waits for a condition, and fails when the time is over',
     },
     wrong: [
-      '{ interruptAfterTimeLimit: 1000 }',
+      'fc.interruptAfterTimeLimit(1000)',
       '{ secondsMax: 60 }',
       'while (Date.now() < end) step()',
       'if (performance.now() > endMs) break',
@@ -73,16 +80,19 @@ const rules: readonly Rule[] = [
   },
 ]
 
-function drawsWithoutSeed(code: string): boolean {
+/** Whether the code has a call that draws cases from fast-check, and that `matches` accepts. */
+function hasDraw(code: string, matches: (call: ts.CallExpression) => boolean): boolean {
   if (!/\bfc\./.test(code)) return false
-  const file = ts.createSourceFile('test.ts', code, ts.ScriptTarget.Latest)
-  const isUnseeded = (node: ts.Node): boolean =>
-    ts.isCallExpression(node) &&
-    DRAWS_CASES.test(node.expression.getText(file)) &&
-    !HAS_SEED.test(node.arguments[1]?.getText(file) ?? '')
-  const hasUnseeded = (node: ts.Node): boolean =>
-    isUnseeded(node) || ts.forEachChild(node, hasUnseeded) === true
-  return hasUnseeded(file)
+  const isMatch = (node: ts.Node): boolean =>
+    ts.isCallExpression(node) && DRAWS_CASES.test(node.expression.getText()) && matches(node)
+  const hasMatch = (node: ts.Node): boolean =>
+    isMatch(node) || ts.forEachChild(node, hasMatch) === true
+  return hasMatch(ts.createSourceFile('test.ts', code, ts.ScriptTarget.Latest, true))
+}
+
+function isAwaited({ parent }: ts.CallExpression): boolean {
+  const isAssertion = ts.isCallExpression(parent) && parent.expression.getText() === 't.resolves'
+  return ts.isAwaitExpression(isAssertion ? parent.parent : parent)
 }
 
 const root = join(projectRoot(), 'test')

@@ -1,5 +1,5 @@
 // Tests that an allocation read as JSON is the one that its columns give.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { connect } from '../../src/store/open.js'
 import {
   ALLOCATION_COLUMNS,
@@ -45,7 +45,7 @@ t.test('both ways of reading a row give the same allocation', async t => {
   const types = columns.map(column => `${column} ${isText.test(column) ? 'TEXT' : 'INT'}`)
   db.exec(`CREATE TABLE claims (${types.join()})`)
   const insert = db.prepare(`INSERT INTO claims VALUES (${columns.map(() => '?').join()})`)
-  for (const [where, rest] of fc.sample(fc.tuple(place, fields), { numRuns: 500, seed: 3 }))
+  for (const [where, rest] of await fc.sample(fc.tuple(place, fields), { numRuns: 500, seed: 3 }))
     insert.run(allocationToRaw({ ...where, ...rest }))
   const select = (what: string) => db.prepare(`SELECT ${what} FROM claims ORDER BY rowid`)
   t.strictSame(

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import type { Test } from 'tap'
 import { Store } from '../../src/store/index.js'
 import { withOpaqueParameters } from '../../src/store/opaque-parameters.js'
-import { connect, type Database, DRIVER } from '../../src/store/open.js'
+import { connect, type Database } from '../../src/store/open.js'
 import { projectRoot } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { retryWhileBusy } from './search-index/retry-while-busy.js'
@@ -21,7 +21,7 @@ type Prepared = { readonly db: Database; readonly sql: string }
 
 function compileExtension(t: Test): string {
   const library = join(temporaryDirectory(t), 'compiled-again.so')
-  const headers = join(dirname(require.resolve(`${DRIVER}/package.json`)), 'deps', 'sqlite3')
+  const headers = join(dirname(require.resolve('better-sqlite3/package.json')), 'deps', 'sqlite3')
   const source = join(projectRoot(), 'test', 'store', 'compiled-again.c')
   execFileSync('cc', ['-shared', '-fPIC', '-I', headers, '-o', library, source])
   return library
@@ -102,7 +102,7 @@ t.test('no statement is compiled again when it runs', { skip }, async t => {
 })
 
 t.test('a statement that the bare driver compiles again is found', { skip }, async t => {
-  const bare: Database = new (require(DRIVER))(':memory:')
+  const bare: Database = new (require('better-sqlite3'))(':memory:')
   const ours = connect(':memory:')
   const extension = compileExtension(t)
   for (const db of [bare, ours]) {

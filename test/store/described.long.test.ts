@@ -61,7 +61,7 @@ for (const [type, description] of Object.entries(commandTable)) {
     // The command version that introduced this command.
     const { since } = description
     const fields = arbitraryOf(description as unknown as RecordDescription<object>)
-    fc.assert(
+    await fc.assert(
       fc.property(fields, fc.option(principal), (fields, principal) => {
         const command = { type, ...fields } as Command
         const request = requestOf(command, principal)
@@ -79,7 +79,7 @@ for (const [type, description] of Object.entries(commandTable)) {
 for (const [type, [, name, { fields }]] of Object.entries(answers)) {
   t.test(`a ${type} result round-trips, without its secrets`, async t => {
     const secrets = fields.filter(([, { isSecret }]) => isSecret).map(([name]) => name)
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryOf({ fields }), entity => {
         const outcome = (value: unknown) => {
           const result = { type, [name]: value }

@@ -25,7 +25,7 @@ for (const [table, description] of Object.entries(tables)) {
 
   t.test(`${table}: rows and packed fields round-trip`, async t => {
     const secrets = description.fields.filter(([, { isSecret }]) => isSecret).map(([name]) => name)
-    fc.assert(
+    await fc.assert(
       fc.property(values, value => {
         t.strictSame(record.fromRow(record.toRow(value)), value)
         const withoutSecrets = Object.fromEntries(
@@ -46,7 +46,7 @@ for (const [table, description] of Object.entries(tables)) {
   ).length
 
   t.test(`${table}: a missing or wrongly typed field throws`, async t => {
-    fc.assert(
+    await fc.assert(
       fc.property(values, fc.nat(), (value, pick) => {
         const packed = record.pack(value)
         const at = pick % Math.min(packed.length, requiredFieldCount)

@@ -165,7 +165,7 @@ t.test('the secret and the CA change, and no request fails', { skip }, async t =
   for (const { directory, daemon } of members) {
     const files = readdirSync(join(directory, 'data'), { recursive: true, withFileTypes: true })
       .filter(entry => entry.isFile())
-      .map(entry => join(entry.parentPath ?? entry.path, entry.name))
+      .map(entry => join(entry.parentPath, entry.name))
     const holding = (text: string): string[] =>
       [...files, daemon.options.logFile].filter(file => readFileSync(file).includes(text))
     t.not(holding('noc@example.com').length, 0, 'what is no secret is found')

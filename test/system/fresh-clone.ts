@@ -9,15 +9,13 @@ type Outcome = { readonly exitCode: number | null; readonly printed: string }
 export function prepare(
   clone: string,
   options: {
-    node?: string
     environment?: NodeJS.ProcessEnv
-    nodeArgs?: string[]
     user?: number
   } = {},
 ): Promise<Outcome> {
-  const { node = process.execPath, environment = {}, nodeArgs = [], user } = options
-  const args = [...nodeArgs, join(clone, 'bin', 'prepare.mjs'), 'program']
-  const child = spawn(node, args, {
+  const { environment = {}, user } = options
+  const args = [join(clone, 'bin', 'prepare.mjs'), 'program']
+  const child = spawn(process.execPath, args, {
     cwd: clone,
     stdio: ['ignore', 'ignore', 'pipe'],
     env: { ...environmentWithoutTestHooks(), npm_config_prefer_offline: 'true', ...environment },

@@ -57,7 +57,7 @@ for (const release of RELEASES)
     })
   })
 
-/** The first releases do not build on newer versions of Node, so CI names its oldest one. */
+/** The first releases do not build on today's Node, so .ci/release names a Node 20. */
 async function build({ commit }: Release): Promise<string> {
   const script = join(projectRoot(), 'bin', 'build-release.mjs')
   return (await run(oldestNode(), [script, commit], { maxBuffer: 64 << 20 })).stdout.trim()

@@ -1,9 +1,8 @@
 // Tests the error messages of `npm start` (bin/prepare.mjs) on machines where it cannot work, in a fresh clone with
-// real npm. install-oldest-node.release.test.ts has the machine without a compiler.
+// real npm. install-compiled has the machine without a compiler, and old-node the one with an old Node.
 import { chmodSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { restoreExtraCertificates } from '../support/extra-certificates.js'
-import { projectRoot } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { cloneInto, prepare } from './fresh-clone.js'
@@ -13,14 +12,6 @@ restoreExtraCertificates()
 
 const SMALL_DISK_BYTES = 48 * 1024 * 1024
 const NOBODY_UID = 65_534
-
-t.test('Node is too old', async t => {
-  const code = `Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '18.20.8' } })`
-  const nodeArgs = ['--import', `data:text/javascript,${encodeURIComponent(code)}`]
-  const { exitCode, printed } = await prepare(projectRoot(), { nodeArgs })
-  t.equal(exitCode, 1)
-  t.match(printed, /^ipam: Node 18\.20\.8 is too old: install Node 20 or newer/)
-})
 
 t.test('the directory is not writable', async t => {
   const directory = temporaryDirectory(t)

@@ -135,7 +135,7 @@ t.test('everything works with the new secret_file, and the old secrets are nowhe
   t.notOk(existsSync(join(directory, 'secret')))
   for (const entry of readdirSync(directory, { recursive: true, withFileTypes: true })) {
     if (!entry.isFile()) continue
-    const bytes = readFileSync(join(entry.parentPath ?? entry.path, entry.name))
+    const bytes = readFileSync(join(entry.parentPath, entry.name))
     t.notOk(bytes.includes(secretOf('')), entry.name)
   }
   t.match(await runIpam('check', '--data-dir', directory), { code: 0 })

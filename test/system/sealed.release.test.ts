@@ -61,7 +61,7 @@ function allBytesIn(directory: string): Buffer {
   return Buffer.concat(
     files
       .filter(file => file.isFile())
-      .map(({ parentPath, path, name }) => readFileSync(join(parentPath ?? path, name))),
+      .map(({ parentPath, name }) => readFileSync(join(parentPath, name))),
   )
 }
 

@@ -1,5 +1,5 @@
 // Holds the console's address parser, which is ip-num's, against the ledger's.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parseAddress } from '../../src/ledger/index.js'
 import { runs } from '../support/depth.js'
 import { t } from '../support/tap.js'
@@ -41,5 +41,5 @@ const groups = fc
 
 t.test('the console and the ledger read every text alike', async t => {
   const property = fc.property(fc.oneof(address, mistyped, groups), agrees)
-  t.doesNotThrow(() => fc.assert(property, runs(20_000)))
+  await t.resolves(fc.assert(property, runs(20_000)))
 })

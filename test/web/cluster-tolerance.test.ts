@@ -13,12 +13,6 @@ type StatusModule = {
   healthHeadline(status: Status): string
 }
 
-// The console formats numbers for the browser's languages, and Node 20 has no `navigator`.
-if (!('navigator' in globalThis)) {
-  Reflect.set(globalThis, 'navigator', { languages: [] })
-  t.teardown(() => void Reflect.deleteProperty(globalThis, 'navigator'))
-}
-
 const page = await importWebModule<StatusModule>('cluster/status.ts')
 
 const UP = { role: 'follower', voting: true, reachable: true, can_store: true, replaces: null }

@@ -1,5 +1,5 @@
 // Terminal colours, and when to use them.
-import * as util from 'node:util'
+import { styleText } from 'node:util'
 import type { Environment } from '../context.js'
 
 /** Each function colours its text, or returns it unchanged if colours are off. */
@@ -20,9 +20,7 @@ export const noPaint: Paint = {
 
 /** Colours are off with NO_COLOR (no-color.org), on a dumb terminal, or without a terminal. */
 export function paintFor(isTerminal: boolean, { NO_COLOR, TERM }: Environment): Paint {
-  // Available since Node 20.12.
-  const { styleText } = util
-  if (!isTerminal || NO_COLOR || TERM === 'dumb' || styleText === undefined) return noPaint
+  if (!isTerminal || NO_COLOR || TERM === 'dumb') return noPaint
   // Skip Node's own check for a terminal, which was already done above.
   const options = { validateStream: false }
   const colour = (name: Parameters<typeof styleText>[0]) => (text: string) =>

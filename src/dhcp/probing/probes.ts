@@ -1,5 +1,5 @@
 // Decides whether a probe can be sent, caches the results, and limits probing during a flood.
-import type { Registry } from 'prom-client'
+import type { Registry } from '@prometheus-io/client'
 import { parseIpv4, routerOf } from '../../ledger/index.js'
 import { addCounter } from '../../observe/index.js'
 import type { Commands } from '../protocol/commands.js'

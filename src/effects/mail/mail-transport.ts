@@ -182,7 +182,7 @@ function mayConcernSender({ kind, reason }: MailFailure): boolean {
   return kind === 'refused' || (kind === 'deferred' && SENDER_DEFERRED.test(reason))
 }
 
-/** Avoids `AbortSignal.any` with `AbortSignal.timeout`, because Node 20 may garbage-collect the timeout signal. */
+/** Aborts with errors that have a `code`, by which the failure is classified. */
 async function withDeadline(
   signal: AbortSignal,
   totalMs: number,

@@ -106,7 +106,10 @@ async function openClient(protocol: string): Promise<ProtocolClient> {
   return { agent, request }
 }
 
-/** Avoids `AbortSignal.any` with `AbortSignal.timeout`, because Node 20 may garbage-collect the timeout signal. */
+/**
+ * Avoids `AbortSignal.any`, whose signal stays in memory until the long-lived `signal` aborts if the work leaves a
+ * listener on it.
+ */
 async function withDeadline<Result>(
   signal: AbortSignal,
   timeoutMs: number,

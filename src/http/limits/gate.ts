@@ -1,5 +1,5 @@
 // Applies all rate limits of a route, and tells the client how many requests are left.
-import type { Counter } from 'prom-client'
+import type { Counter } from '@prometheus-io/client'
 import { isConsoleSession } from '../access/authorize.js'
 import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'

@@ -1,7 +1,7 @@
 // Builds each route's rate limits from the rules of its surface (the API that it belongs to). A `RateLimitGate` applies
 // all the limits of one route.
 
-import type { Counter } from 'prom-client'
+import type { Counter } from '@prometheus-io/client'
 import type { ServiceClock } from '../../service/index.js'
 import type { LimitOptions } from '../options.js'
 import type { Route } from '../route.js'

@@ -1,5 +1,5 @@
 // The metrics of the memory budget. They are read from the budget when Prometheus asks.
-import { Counter, Gauge, type Registry } from 'prom-client'
+import { Counter, Gauge, type Registry } from '@prometheus-io/client'
 import type { MemoryBudget } from '../../service/index.js'
 
 export function registerMemoryMetrics(registry: Registry, budget: MemoryBudget): void {

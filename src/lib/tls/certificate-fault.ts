@@ -1,7 +1,7 @@
 // Finds out why the other side would refuse a certificate, by a TLS handshake with itself, in memory.
 // TLS and crypto are loaded on use: every start of `ipam` loads this room, and they would add a sixth to it.
 import type { X509Certificate } from 'node:crypto'
-import { Duplex, PassThrough } from 'node:stream'
+import { duplexPair } from 'node:stream'
 import type { TLSSocket } from 'node:tls'
 import { addressCheckFor } from './server-address.js'
 
@@ -100,9 +100,7 @@ async function nameFault(leaf: X509Certificate, address: string): Promise<Certif
 export async function shakeHands({ cert, key, ca }: Pems): Promise<Verdicts | Error> {
   const { connect, createServer } = await import('node:tls')
   const options = { cert, key, ca: ca ?? [], rejectUnauthorized: false }
-  const [up, down] = [new PassThrough(), new PassThrough()]
-  const serverEnd = Duplex.from({ readable: up, writable: down })
-  const clientEnd = Duplex.from({ readable: down, writable: up })
+  const [serverEnd, clientEnd] = duplexPair()
   const server = createServer({ ...options, requestCert: true, handshakeTimeout: HANDSHAKE_MS_MAX })
   const client = connect({ ...options, socket: clientEnd, checkServerIdentity: () => undefined })
   const verdicts = await new Promise<Verdicts | Error>(resolve => {

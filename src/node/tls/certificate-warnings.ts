@@ -1,5 +1,5 @@
 // Tells the log and Prometheus when certificates and CAs end.
-import type { Registry } from 'prom-client'
+import type { Registry } from '@prometheus-io/client'
 import {
   CERTIFICATE_WARNING_MS,
   type CertificateEnd,

@@ -142,10 +142,7 @@ export class FileScans extends BaseScans {
     return { scan, end }
   }
 
-  /**
-   * Avoids `AbortSignal.any` with `AbortSignal.timeout`: in Node 20 the timeout can be garbage collected and then never
-   * fires.
-   */
+  /** The scope is aborted by the caller's signal, by the time limit on the injected clock, and by `close`. */
   #abortScope(signal: AbortSignal, { label, msMax }: Limit): AbortScope {
     const controller = new AbortController()
     const onAbort = () => controller.abort(signal.reason)

@@ -81,7 +81,7 @@ export class StateWorker {
       SMALL_HEAP,
     )
     worker.on('message', (message: FromWorker) => this.#onMessage(message))
-    worker.on('error', error => this.#fail(error))
+    worker.on('error', (error: Error) => this.#fail(error))
     worker.on('exit', code => this.#fail(new Error(`The state worker exited with code ${code}.`)))
     return worker
   }

@@ -1,7 +1,7 @@
 // Stores a change as one line of JSON. The lines form a hash chain: each hash covers the previous hash and the line,
 // exactly as it is stored. A change's position is (revision, n): the log index, and the change's number within that
 // log entry.
-import * as crypto from 'node:crypto'
+import { hash } from 'node:crypto'
 import {
   CHANGES_PER_REVISION,
   type Change,
@@ -122,21 +122,15 @@ function fieldsOf(line: string): Line {
   throw new DamagedHistoryError('A line of history does not have 11 to 13 fields.')
 }
 
-/** Twice as fast as createHash, but missing in early Node 20 releases. */
-const oneShotHash = (crypto as Partial<Pick<typeof crypto, 'hash'>>).hash
-
 let scratch = Buffer.allocUnsafe(SCRATCH_BYTES)
 
 /** SHA-256(previous, line in UTF-8). */
 export function nextHash(previous: Uint8Array, line: string): Uint8Array {
-  if (oneShotHash === undefined) {
-    return crypto.createHash('sha256').update(previous).update(line).digest()
-  }
   // A UTF-16 code unit takes at most three bytes in UTF-8.
   const bytesMax = HASH_BYTES + line.length * 3
   if (scratch.length < bytesMax) scratch = Buffer.allocUnsafe(bytesMax)
   scratch.set(previous)
   const bytes = HASH_BYTES + scratch.write(line, HASH_BYTES)
   // Going through a string puts the hash in Node's buffer pool; a separate allocation costs more than hashing.
-  return Buffer.from(oneShotHash('sha256', scratch.subarray(0, bytes), 'binary'), 'binary')
+  return Buffer.from(hash('sha256', scratch.subarray(0, bytes), 'binary'), 'binary')
 }

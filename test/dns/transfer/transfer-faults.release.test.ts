@@ -12,7 +12,7 @@ import { missing, startSecondary } from '../secondaries.js'
 
 const PROGRAMS = ['BIND', 'Knot', 'NSD'] as const
 const skip = needs('named-checkzone').skip || PROGRAMS.map(missing).find(Boolean) || false
-const records = generatedRecords(20_000, 1)
+const records = await generatedRecords(20_000, 1)
 
 t.test('what BIND refuses is refused, and what it reads is taken', { skip }, async t => {
   const refused = refusedByBind(records, temporaryDirectory(t))

@@ -1,5 +1,5 @@
 // The reader of updates gives back what was written, and whatever the bytes are, it answers without throwing.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readUpdate, readUpdateHead } from '../../../src/dns/update/read-update.js'
 import { encodeReply } from '../../../src/dns/wire.js'
 import {
@@ -39,7 +39,7 @@ t.test('what is written is read', async t => {
     const written = lines.map(line => line.replace(/ B\b/, ' b').replace('\\"', '\\034'))
     return JSON.stringify(again) === JSON.stringify(written)
   })
-  t.doesNotThrow(() => fc.assert(property, runs(2000)))
+  await t.resolves(fc.assert(property, runs(2000)))
 })
 
 t.test('no damage makes it throw', async t => {
@@ -49,7 +49,7 @@ t.test('no damage makes it throw', async t => {
     const update = read(damaged(updateOf(ZONE, randomUpdate(random)), random))
     causes.add('cause' in update ? update.cause : 'read')
   })
-  fc.assert(property, runs(20_000))
+  await fc.assert(property, runs(20_000))
   for (const cause of ['read', 'malformed', 'FORMERR']) t.ok(causes.has(cause), cause)
 })
 

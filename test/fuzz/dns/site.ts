@@ -1,5 +1,5 @@
 // A DNS server on a real store, without sockets or Raft. Its zones have every kind of name that changes an answer.
-import { Registry } from 'prom-client'
+import { Registry } from '@prometheus-io/client'
 import { DnsServer } from '../../../src/dns/index.js'
 import type { TsigKey } from '../../../src/dns/transfer/tsig.js'
 import type { Command } from '../../../src/ledger/index.js'

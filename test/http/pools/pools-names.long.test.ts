@@ -1,6 +1,6 @@
 // Pool names in URL paths: any script or punctuation works when percent-encoded.
 import { connect } from 'node:net'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { runs } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
 import { type Harness, harnessStarter } from '../harness.js'
@@ -58,7 +58,7 @@ t.test('any valid text of 1 to 100 code points works as a name', async t => {
     // Exclude ".", "..", control characters and lone surrogates.
     .filter(name => /^(?!\.{1,2}$)[^\p{Cc}\p{Cs}]*$/u.test(name))
   await fc.assert(
-    fc.asyncProperty(text, async name => {
+    fc.property(text, async name => {
       const returnedNames = await runLifecycle(harness, name, '10.0.0.0/24')
       return returnedNames.length === 4 && returnedNames.every(one => one === name)
     }),

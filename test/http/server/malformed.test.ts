@@ -1,6 +1,6 @@
 // Malformed requests get a 4xx with the standard JSON error body, never a 500.
 import { connect } from 'node:net'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { canonicalJson } from '../../../src/http/request/request-headers.js'
 import { runs } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
@@ -165,7 +165,7 @@ t.test('no body, path or query makes a 500', async t => {
     'POST /api/v1/cluster/nodes',
   )
   await fc.assert(
-    fc.asyncProperty(targets, body, async (target, sent) => {
+    fc.property(targets, body, async (target, sent) => {
       const [method = '', path = ''] = target.split(' ')
       const answer = await harness.call(method, path, JSON.stringify(sent))
       return answer.status < 500 || answer.status === 501
@@ -193,7 +193,7 @@ t.test('no body, path or query makes a 500', async t => {
     'health',
   )
   await fc.assert(
-    fc.asyncProperty(paths, fc.string({ maxLength: 12 }), query, async (path, tail, pairs) => {
+    fc.property(paths, fc.string({ maxLength: 12 }), query, async (path, tail, pairs) => {
       const search = new URLSearchParams(pairs)
       const suffix = tail === '' ? '' : `/${encodeURIComponent(tail)}`
       const answer = await harness.call('GET', `/api/v1/${path}${suffix}?${search}`)
@@ -204,7 +204,7 @@ t.test('no body, path or query makes a 500', async t => {
 })
 
 t.test('canonical JSON does not depend on the order of keys', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.dictionary(fc.string(), fc.jsonValue({ maxDepth: 2 })), object => {
       const reversed = Object.fromEntries(Object.entries(object).reverse())
       return canonicalJson(object) === canonicalJson(reversed)

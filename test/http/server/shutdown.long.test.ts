@@ -4,7 +4,7 @@ import type { ServerResponse } from 'node:http'
 import { type AddressInfo, connect, type Socket } from 'node:net'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { connect as connectTls } from 'node:tls'
-import { Registry } from 'prom-client'
+import { Registry } from '@prometheus-io/client'
 import { Listener } from '../../../src/http/listener.js'
 import { HttpMetrics } from '../../../src/http/metrics.js'
 import { defaultHttpOptions } from '../../../src/http/options.js'
@@ -71,7 +71,7 @@ async function connectClient(isTls: boolean): Promise<Scene> {
   const [{ address: host, port }] = (await listener.listen()) as [AddressInfo]
   const client = isTls ? connectTls({ host, port, ca }) : connect({ host, port })
   const pieces: Buffer[] = []
-  client.on('data', piece => pieces.push(piece)).on('error', ignore)
+  client.on('data', (piece: Buffer) => pieces.push(piece)).on('error', ignore)
   const received = new Promise<string>(resolve =>
     client.once('close', () => resolve(Buffer.concat(pieces).toString())),
   )

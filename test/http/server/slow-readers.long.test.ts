@@ -64,7 +64,7 @@ function read(harness: Harness, path: string, pauseMs: number): Promise<Reading>
   let bytes = 0
   let tail = Buffer.alloc(0)
   let bytesUntilPause = CHUNK_BYTES
-  socket.on('data', data => {
+  socket.on('data', (data: Buffer) => {
     bytes += data.length
     tail = Buffer.concat([tail, data]).subarray(-7)
     bytesUntilPause -= data.length

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { FileRefused } from '../../../src/import/refusal.js'
 import { readDelimitedText } from '../../../src/import/tables/separated.js'
 import { textOf } from '../../../src/import/tables/sheet.js'
@@ -20,10 +20,7 @@ import {
 } from '../tables/generated-tables.js'
 
 const seconds = Number(process.env.CELL_SECONDS ?? 0)
-const timed = seconds > 0 && {
-  numRuns: Number.MAX_SAFE_INTEGER,
-  interruptAfterTimeLimit: seconds * 1000,
-}
+const isTimed = seconds > 0
 
 const namesColumn = ({ notes }: Preview, title: string): boolean =>
   notes.some(
@@ -118,10 +115,14 @@ t.test('in generated tables, and nothing that they show in use stays free', asyn
     ...table,
     [fc.toStringMethod]: () => `${table.existing}\n${csvOf(table)}\n`,
   }))
-  await fc.assert(fc.asyncProperty(shown, holds), {
+  await fc.assert(fc.property(shown, holds), {
     ...runs(300),
-    ...timed,
-    includeErrorInReport: true,
+    ...(isTimed && { numRuns: Number.MAX_SAFE_INTEGER }),
+    noDefaultPlugins: true,
+    plugins: [
+      fc.defaultReporter({ includeErrorInReport: true }),
+      ...(isTimed ? [fc.interruptAfterTimeLimit(seconds * 1000)] : []),
+    ],
   })
   t.pass(`${count} tables`)
 })
@@ -183,7 +184,7 @@ t.test(
         ...one,
       })),
     )
-    const [order = []] = fc.sample(fc.shuffledSubarray(all, { minLength: all.length }), {
+    const [order = []] = await fc.sample(fc.shuffledSubarray(all, { minLength: all.length }), {
       ...runs(),
       numRuns: 1,
     })

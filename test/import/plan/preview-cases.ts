@@ -87,7 +87,7 @@ export async function runCases(
     }
   }
   // These stay, so that each meets those before it, and a second import meets the first.
-  for (const file of [...samples, ...tableFiles(seed, 3)])
+  for (const file of [...samples, ...(await tableFiles(seed, 3))])
     for (const caller of chance.is(0.4) ? [drawConfined(), admin] : [admin])
       await run(file, caller, 0)
   for (const { upload, caller } of directedImports(desk, admin)) await run(upload, caller, 0)

@@ -1,7 +1,7 @@
 // The files that owe nothing to a state: the samples, if they are there, and tables as people make them.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { samples, samplesFolder } from '../samples.js'
 import { csvOf, tables } from '../tables/generated-tables.js'
 
@@ -23,8 +23,7 @@ export function sampleFiles(): File[] {
   }))
 }
 
-export function tableFiles(seed: number, count: number): File[] {
-  return fc
-    .sample(tables, { seed, numRuns: count })
-    .map(table => ({ name: 'a table', bytes: Buffer.from(csvOf(table)) }))
+export async function tableFiles(seed: number, count: number): Promise<File[]> {
+  const drawn = await fc.sample(tables, { seed, numRuns: count })
+  return drawn.map(table => ({ name: 'a table', bytes: Buffer.from(csvOf(table)) }))
 }

@@ -1,5 +1,5 @@
 // Tables as people make them: any columns in any order, and rows of every kind. Each text occurs only once.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 export type GeneratedRow = {
   readonly subnet: string

@@ -1,5 +1,5 @@
 // The ledger's own ISO 8601 time formatter, checked against Date.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { isoTime, isoTimeOrNull, TIME_MS_MAX } from '../../../src/ledger/declarations/iso-time.js'
 import { runs } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
@@ -20,7 +20,7 @@ t.test('times are written as ISO 8601 with milliseconds', async t => {
 })
 
 t.test('every time up to the year 9999 matches Date.toISOString', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: TIME_MS_MAX }), timeMs => {
       return isoTime(timeMs) === new Date(timeMs).toISOString()
     }),

@@ -88,7 +88,7 @@ export class HolderJudge {
     if (command.type !== 'holder.keep') return
     for (const [key, revision] of this.#takenAt) {
       const name = key.split(' ')[0] as string
-      const isKept =
+      const isKept: boolean =
         !name.startsWith(command.prefix) ||
         command.keep.includes(name) ||
         revision > command.untilRevision

@@ -1,7 +1,7 @@
 // Node metrics: per-peer series appear and disappear with the peer, and every metric in the manual exists.
 
 import { readFileSync } from 'node:fs'
-import type { Registry } from 'prom-client'
+import type { Registry } from '@prometheus-io/client'
 import { DhcpServer } from '../../../src/dhcp/index.js'
 import { Probes } from '../../../src/dhcp/probing/probes.js'
 import { DnsServer } from '../../../src/dns/index.js'

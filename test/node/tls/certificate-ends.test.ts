@@ -1,6 +1,6 @@
 // The end of a certificate file is that of its chain. Real handshakes confirm which CAs count.
 import { writeFileSync } from 'node:fs'
-import { Registry } from 'prom-client'
+import { Registry } from '@prometheus-io/client'
 import type { Test } from 'tap'
 import { checkCertificates } from '../../../src/cli/local/check-certificates.js'
 import { type ConfigSources, loadConfig } from '../../../src/config/index.js'

@@ -2,7 +2,7 @@
 // becomes a member by recording the founding member list on its disk.
 // `dial` runs a handshake and returns whether both nodes accepted it. `announce` sends a node's current identity over
 // an existing link. A node's `start()` restarts it, and its `beginning` is its ClusterBootstrap.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { ClusterBootstrap } from '../../../src/raft/bootstrap/cluster-bootstrap.js'
 import { isDeep, runs } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
@@ -267,7 +267,7 @@ function recordedLists(group: readonly BootstrappingNode[]): string[] {
 }
 
 t.test('in any order, one list is recorded and all become members when all can meet', async t => {
-  const property = fc.asyncProperty(fc.array(step, { maxLength: 40 }), async steps => {
+  const property = fc.property(fc.array(step, { maxLength: 40 }), async steps => {
     const group = nodes(1, 2, 3)
     await run(group, steps, new Set())
     for (let round = 0; round < 3; round++)
@@ -289,7 +289,7 @@ t.test(
   async t => {
     let majorities = 0
     const steps = fc.array(step, { maxLength: 25 })
-    const property = fc.asyncProperty(steps, nodeIndex, steps, async (before, wiped, after) => {
+    const property = fc.property(steps, nodeIndex, steps, async (before, wiped, after) => {
       const group = nodes(1, 2, 3)
       const links = new Set<string>()
       await run(group, [...FOUNDING, ...before], links)

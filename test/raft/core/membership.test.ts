@@ -1,6 +1,6 @@
 // Property tests of membership changes, modeled on etcd-io/raft's, and tests of their encoding in the log.
 // `simple` applies changes directly, without a joint configuration; it allows at most one voter to change.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   changeMembership,
   emptyMembership,
@@ -42,7 +42,7 @@ const membershipArb = fc.array(changesArb, { maxLength: 8 }).map(past =>
 t.test(
   'entering and leaving a joint configuration gives the same result as a simple change',
   async () => {
-    fc.assert(
+    await fc.assert(
       fc.property(membershipArb, changesArb, fc.boolean(), (membership, changes, autoLeave) => {
         const direct = simple(membership, changes)
         if (!direct.ok) return true
@@ -58,7 +58,7 @@ t.test(
 t.test(
   'a joint configuration is valid, has a voter, and keeps the previous voters as outgoing',
   async () => {
-    fc.assert(
+    await fc.assert(
       fc.property(membershipArb, changesArb, (membership, changes) => {
         const result = enterJoint(membership, true, changes)
         if (!result.ok) return true
@@ -75,7 +75,7 @@ t.test(
 )
 
 t.test('a change never mutates the membership passed in', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(membershipArb, changesArb, (membership, changes) => {
       const before = JSON.stringify(membership)
       simple(membership, changes)
@@ -143,7 +143,7 @@ t.test('a change is the same after encoding and decoding', async () => {
     ),
     context: fc.uint8Array({ maxLength: 50 }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(encodableChangeArb, change => {
       const decoded = decodeMembershipChange(encodeMembershipChange(change))
       const text = (each: typeof decoded): string =>

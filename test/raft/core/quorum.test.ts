@@ -1,6 +1,6 @@
 // Compares the quorum calculations with slow, obviously correct implementations. The halves of a joint quorum are its
 // new and its outgoing voters.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   jointCommitted,
   jointVote,
@@ -27,7 +27,7 @@ function slowCommitted(voters: readonly number[], matched: (id: number) => numbe
 }
 
 t.test('a majority has committed what more than half of it holds', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(votersArb, indexesArb, (voters, indexes) => {
       const matched = (id: number) => indexes[id] ?? 0
       const expected =
@@ -43,7 +43,7 @@ t.test('a majority has committed what more than half of it holds', async t => {
 })
 
 t.test('the commit index of a joint quorum is the lower of those of its two halves', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(votersArb, votersArb, indexesArb, (voters, votersOutgoing, indexes) => {
       const matched = (id: number) => indexes[id] ?? 0
       const halves = [voters, votersOutgoing].map(half => majorityCommitted(half, matched))
@@ -54,7 +54,7 @@ t.test('the commit index of a joint quorum is the lower of those of its two halv
 })
 
 t.test('a vote is decided when no further answer can change it, and not before', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(votersArb, votersArb, answersArb, (voters, votersOutgoing, answers) => {
       const isWon = (missingAnswer: boolean): boolean =>
         [voters, votersOutgoing].every(half => {
@@ -71,7 +71,7 @@ t.test('a vote is decided when no further answer can change it, and not before',
 
 // "Meet" means overlap: the voters who say yes and all the others cannot both be a majority.
 t.test('two majorities of the same voters always meet', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(votersArb, answersArb, (voters, answers) => {
       const first = majorityVote(voters, id => answers[id] ?? false)
       const others = majorityVote(voters, id => !(answers[id] ?? false))

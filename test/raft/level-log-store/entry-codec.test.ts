@@ -2,7 +2,7 @@
 // The head is the record that holds Raft's hard state and where the log begins and ends.
 // `entries(first, last, term)` makes entries with consecutive indexes.
 import { deepStrictEqual, ok } from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Entry, EntryKind } from '../../../src/raft/core/index.js'
 import {
   decodeEntries,
@@ -43,7 +43,7 @@ const contiguous = fc
   })
 
 t.test('entries survive a round trip, and have the predicted size', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(contiguous, written => {
       const encoded = encodeEntries(written)
       deepStrictEqual(encoded.byteLength, encodedBytes(written))
@@ -73,7 +73,7 @@ t.test('truncated input throws, unless it ends on an entry boundary', async t =>
 })
 
 t.test('arbitrary bytes decode to entries or throw an EntryFormatError', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), received => {
       try {
         decodeEntries(received)
@@ -135,7 +135,7 @@ t.test('splitting into groups keeps the entries in order and respects the limits
     bytesMax: fc.integer({ min: 1, max: 300 }),
   })
   const nonEmpty = contiguous.filter(written => written.length > 0)
-  fc.assert(
+  await fc.assert(
     fc.property(nonEmpty, bounds, (written, bounds) => {
       const groups = splitGroups(written, bounds)
       deepStrictEqual(groups.flat(), written)

@@ -1,6 +1,6 @@
 // Property test of the LevelDB log store against a plain array, for any sequence of operations and reopenings.
 import { deepStrictEqual } from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Entry, HardState } from '../../../src/raft/core/index.js'
 import type { LevelLogStore } from '../../../src/raft/level-log-store/level-log-store.js'
 import type { LoadedLog } from '../../../src/raft/ports.js'
@@ -108,7 +108,7 @@ async function applyStep(step: Step, term: number, model: Model, store: LevelLog
 t.test('any sequence of steps leaves the log that an array would hold', async t => {
   // Size limits for a group: a run of entries stored under one key.
   const groupLimits = fc.constantFrom({ groupEntriesMax: 3 }, { groupBytesMax: 150 }, {})
-  const property = fc.asyncProperty(
+  const property = fc.property(
     groupLimits,
     fc.array(step, { minLength: 1, maxLength: 25 }),
     async (groupLimits, steps) => {

@@ -1,7 +1,7 @@
 // Tests the peer handshake frame by frame: which peers are refused, replayed and forged frames, and what an
 // unauthenticated peer can learn. The frames are challenge (from the acceptor), hello (dialer), answer (acceptor) and
 // ready (dialer).
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   AcceptorHandshake,
   DialerHandshake,
@@ -272,7 +272,7 @@ t.test('a handshake refuses arbitrary text, and never throws', async t => {
     dialerAfterHello.receive(new AcceptorHandshake(context(identityOf(2))).challenge)
     return [dialerAfterHello, new AcceptorHandshake(context(identityOf(2)))]
   }
-  fc.assert(
+  await fc.assert(
     fc.property(texts, text =>
       waitingHandshakes().every(handshake => handshake.receive(text).type === 'refused'),
     ),

@@ -1,7 +1,7 @@
 // Tests the peer port against garbage, floods and silence from unauthenticated clients ("strangers"), and against
 // authenticated peers that violate the protocol.
 import { connect, type Socket } from 'node:net'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Test } from 'tap'
 import { WebSocket } from 'ws'
 import { runs } from '../../support/depth.js'
@@ -60,7 +60,7 @@ t.test('garbage on the port does not stop the node from serving peers', async t 
     fc.string().map(line => Buffer.from(`GET ${line} HTTP/1.1\r\n\r\n`)),
   )
   await fc.assert(
-    fc.asyncProperty(bytes, async garbage => {
+    fc.property(bytes, async garbage => {
       const socket = connect(node.port(), HOST)
       socket.on('error', () => {})
       socket.resume()

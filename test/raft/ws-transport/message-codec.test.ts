@@ -1,5 +1,5 @@
 // Tests the wire encoding of Raft messages: every type survives a round trip, and malformed input is refused.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Packr } from 'msgpackr'
 import type { Entry, Message } from '../../../src/raft/core/index.js'
 import {
@@ -137,7 +137,7 @@ t.test('the generators cover every message type in the transport contract suite'
 
 for (const [kind, arbitrary] of Object.entries(GENERATORS))
   t.test(`${kind} survives a round trip`, async t => {
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrary, original => {
         const parts = decodeFrame(encodeFrame([encodeMessage(original)]), SIDES)
         const [part] = parts
@@ -260,7 +260,7 @@ t.test('garbage is refused as malformed and nothing else is thrown', async t => 
         }),
       ),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(garbage, bytes => {
       try {
         decodeFrame(bytes, SIDES)

@@ -1,25 +1,7 @@
-// Node module loader hooks that apply a mutation (a deliberate bug) to one module's source as it is loaded, so that
-// the product needs no test hooks of its own.
+// Applies a mutation (a deliberate bug) to one module's source as it is loaded, so that the product needs no test
+// hooks of its own.
 import type { LoadFnOutput } from 'node:module'
 import type { Edit, ModuleEdits } from './mutations.js'
-
-type NextLoad = (url: string, context: object) => Promise<LoadFnOutput>
-
-let registered: ModuleEdits | null = null
-
-/** Called by Node with what was given to `register`. */
-export function initialize(data: ModuleEdits): void {
-  registered = data
-}
-
-export async function load(
-  url: string,
-  context: object,
-  nextLoad: NextLoad,
-): Promise<LoadFnOutput> {
-  const loaded = await nextLoad(url, context)
-  return registered === null ? loaded : mutated(loaded, url, registered)
-}
 
 /** The loaded module, with the bug if it belongs there. */
 export function mutated(loaded: LoadFnOutput, url: string, mutation: ModuleEdits): LoadFnOutput {

@@ -351,7 +351,7 @@ const toPlainJson = (value: unknown) =>
   JSON.parse(JSON.stringify(value, (_, item) => (typeof item === 'bigint' ? `${item}n` : item)))
 
 t.test('every request round-trips', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(request, value => {
       t.strictSame(toPlainJson(decodeRequest(encodeRequest(value))), toPlainJson(value))
     }),
@@ -365,7 +365,7 @@ t.test('a corrupt request either decodes or throws a readable error', async t =>
     byte: fc.integer({ min: 1, max: 255 }),
     cut: fc.nat(),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(request, corruption, (value, { at, byte, cut }) => {
       const bytes = encodeRequest(value)
       const shorter = bytes.subarray(0, cut % bytes.length)
@@ -598,7 +598,7 @@ const outcome: fc.Arbitrary<Outcome> = fc.oneof(
 )
 
 t.test('every outcome round-trips, bigints included, and re-encodes identically', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(outcome, value => {
       const bytes = encodeOutcome(value)
       const back = decodeOutcome(bytes)
@@ -607,7 +607,7 @@ t.test('every outcome round-trips, bigints included, and re-encodes identically'
     }),
     runs(200),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(count, outcome), { maxLength: 5 }), list => {
       t.strictSame(toPlainJson(decodeOutcomes(encodeOutcomes(list))), toPlainJson(list))
     }),
@@ -696,9 +696,9 @@ t.test('a corrupt transaction throws a readable error', async t => {
 })
 
 t.test('results without pool fields keep their older, shorter encoding', async t => {
-  const [sampledAllocation] = fc.sample(allocation, runs(1))
+  const [sampledAllocation] = await fc.sample(allocation, runs(1))
   const row = { ...(sampledAllocation as Allocation), blockId: null, owner: null }
-  const [sampledNetwork] = fc.sample(network, runs(1))
+  const [sampledNetwork] = await fc.sample(network, runs(1))
   const results: [Result, number][] = [
     [{ type: 'allocation', allocation: row }, 18],
     [{ type: 'allocation', allocation: { ...row, blockId: 7 } }, 20],

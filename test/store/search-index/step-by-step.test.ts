@@ -1,7 +1,7 @@
 // The search index gives the same answers whether it followed each command or was built afresh, while networks are
 // reshaped and moved and addresses released, restored and repaired.
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Command, type Outcome, parseAddress, parseCidr } from '../../../src/ledger/index.js'
 import { type ChangeQuery, type ChangeRow, Store } from '../../../src/store/index.js'
 import { subnet } from '../../ledger/office.js'
@@ -154,7 +154,7 @@ async function assertSameAsAfresh(store: Store): Promise<void> {
 
 t.test('an index that followed every step answers like one built afresh', async t => {
   const seen = new Set<string>()
-  const property = fc.asyncProperty(steps, steps, async (atVersion8, atVersion9) => {
+  const property = fc.property(steps, steps, async (atVersion8, atVersion9) => {
     const store = await openInMemory()
     const entries = new EntryMaker()
     let outcome: Outcome | undefined

@@ -31,7 +31,7 @@ export type UploadOptions = {
   readonly oldServer?: string
   readonly root?: string
 }
-type NamedFile = { readonly name: string; readonly bytes: Uint8Array }
+type NamedFile = { readonly name: string; readonly bytes: Uint8Array<ArrayBuffer> }
 export type Source = NamedFile & {
   readonly included?: readonly UploadedInclude[]
   /** The other files of the same listing. */
@@ -139,7 +139,7 @@ function parseColumnMapping(text: string): [header: string, meaning: string] {
 }
 
 /** @throws UsageError */
-async function readImportFile(path: string): Promise<Uint8Array> {
+async function readImportFile(path: string): Promise<Uint8Array<ArrayBuffer>> {
   let file: FileHandle | null = null
   try {
     file = await open(path, 'r')

@@ -36,7 +36,7 @@ export class Guests {
     guests: readonly Guest[],
     readonly staticMacs: ReadonlySet<string | null>,
   ) {
-    for (const [realm, all] of groupBy(guests, ({ host }) => host.realm))
+    for (const [realm, all] of Map.groupBy(guests, ({ host }) => host.realm))
       this.#realms.set(realm, {
         identity: anyOf(all.map(({ host }) => identityOf(host))),
         settings: ASPECTS.flatMap(aspect => this.#settingsOf(all, aspect)),
@@ -71,7 +71,7 @@ export class Guests {
     const guests = all
       .map(({ host, settings }) => ({ host, settings: settings.filter(({ key }) => aspect(key)) }))
       .filter(({ settings }) => settings.length > 0)
-    const groups = [...groupBy(guests, guest => this.#gistOf(guest)).values()]
+    const groups = [...Map.groupBy(guests, guest => this.#gistOf(guest)).values()]
     if (groups.length <= GROUPS_MAX || aspect === isDenial)
       return groups.flatMap(group => this.#settingsOfGroup(group))
     for (const guest of guests) this.leftOver.push(guest)
@@ -100,13 +100,4 @@ export class Guests {
       return { ...one, source, when: allOf([who, one.when]) }
     })
   }
-}
-
-export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key) {
-  const groups = new Map<Key, Item[]>()
-  for (const item of items) {
-    const key = keyOf(item)
-    if (!groups.get(key)?.push(item)) groups.set(key, [item])
-  }
-  return groups
 }

@@ -15,7 +15,7 @@ import { addScope, type RawRange, type Scope } from '../scopes.js'
 import { carrySubnet } from './carry-subnet.js'
 import { anyOf, type Condition } from './conditions.js'
 import { settingsOfScope } from './differences.js'
-import { Guests, groupBy, identityOf } from './guests.js'
+import { Guests, identityOf } from './guests.js'
 import { type Lose, Losses } from './losses.js'
 import { type Effort, NormalForm } from './normal-form.js'
 import { hexOfAddress } from './option-values.js'
@@ -127,7 +127,7 @@ export class Site<Of extends Subnet = Subnet> {
   }
 
   finish(): void {
-    const hostsOf = groupBy(this.#hosts, host => this.subnetAt(host.ip))
+    const hostsOf = Map.groupBy(this.#hosts, host => this.subnetAt(host.ip))
     const homeless = hostsOf.get(null) ?? []
     const realms = new Set([...this.#subnets.values()].flatMap(realmsOf))
     const isGuest = ({ ip, realm }: FileHost) => ip === null && realms.has(realm)
@@ -145,7 +145,7 @@ export class Site<Of extends Subnet = Subnet> {
     )
     const memberAt = (ip: string) => members.get(this.subnetAt(ip) as Of)
     const wireFields = carryWires([...members.values()], memberAt, this.losses)
-    for (const wire of groupBy(members.values(), one => one.wire ?? one).values()) {
+    for (const wire of Map.groupBy(members.values(), one => one.wire ?? one).values()) {
       const declared = anyOf([
         guests.identityIn([...new Set(wire.flatMap(({ subnet }) => realmsOf(subnet)))]),
         ...wire.flatMap(

@@ -4,7 +4,6 @@ import { isIPv4 } from 'node:net'
 import { WIRE_SCOPES_MAX } from '../../../ledger/index.js'
 import { DHCP_LIST_MAX } from '../../../lib/index.js'
 import type { Fields } from '../../rows.js'
-import { groupBy } from './guests.js'
 import type { Losses } from './losses.js'
 import { harms, type Source } from './settings.js'
 
@@ -25,7 +24,7 @@ export function carryWires(
   losses: Losses,
 ): Map<string, Fields> {
   const fields = new Map<string, Fields>()
-  for (const all of groupBy(members, member => member.wire ?? member).values()) {
+  for (const all of Map.groupBy(members, member => member.wire ?? member).values()) {
     const [first, ...others] = all.filter(({ isIdle }) => !isIdle)
     if (first === undefined) continue
     const idle = all.filter(({ isIdle }) => isIdle).map(({ cidr }) => cidr)

@@ -218,7 +218,7 @@ export function restoredDetails(old: AllocationDetails | null): AllocationDetail
 
 /**
  * Merges the facts into the details, leaving omitted fields unchanged. It makes one copy and assigns to it, because
- * each additional object spread would cost about a microsecond.
+ * each additional object spread would make another copy.
  */
 function withFacts(old: AllocationDetails, set: ValidatedFacts): Writable<AllocationDetails> {
   const { mac, host, shared = old.shared, dhcpSettings, otherMacs } = set

@@ -1,7 +1,7 @@
 // However a DHCP server's file is damaged, it is read or refused, and the ledger accepts the settings that come of it.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { FileRefused, noChoices } from '../../../../src/import/index.js'
 import type { Item } from '../../../../src/import/rows.js'
 import { readHostTerms } from '../../../../src/ledger/core/dhcp/dhcp-terms.js'
@@ -47,7 +47,7 @@ for (const name of readdirSync(folder).filter(name => name.endsWith('.conf')))
       fc.constantFrom(...ODD_WORDS),
       place.map(at => String(pieces[at])),
     )
-    const damages = fc.sample(fc.array(fc.tuple(place, word), { minLength: 3 }), {
+    const damages = await fc.sample(fc.array(fc.tuple(place, word), { minLength: 3 }), {
       seed: 1,
       numRuns: 20,
     })

@@ -1,6 +1,6 @@
 // Property tests of alerts over random command sequences. A review is the command that raises, updates and resolves
 // alerts to match the current state.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type Alert,
   type Allocation,
@@ -129,7 +129,7 @@ function play(steps: readonly Step[], afterReview: (world: World) => void) {
 }
 
 t.test('after a review the open alerts match the state', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(histories, steps => {
       let before = new Map<number, string>()
       const { rows } = play(steps, world => {
@@ -162,7 +162,7 @@ function replay(
 }
 
 t.test('a restarted node has the same alerts and allocation details', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(histories, fc.integer({ min: 1, max: 9 }), (steps, reopenEvery) => {
       const { log, outcomes, rows } = play(steps, () => undefined)
       const again = new MemoryRows()
@@ -177,7 +177,7 @@ t.test('a restarted node has the same alerts and allocation details', async t =>
 })
 
 t.test('on SQLite the ledger gives the same results, history and rows', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(histories, fc.integer({ min: 3, max: 9 }), (steps, reopenEvery) => {
       const { log, outcomes, rows } = play(steps, () => undefined)
       const sqlite = openSqliteRows()
@@ -192,7 +192,7 @@ t.test('on SQLite the ledger gives the same results, history and rows', async t 
 })
 
 t.test('each history record of an alert starts where the previous one ended', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(histories, steps => {
       const { rows } = play(steps, () => undefined)
       const last = new Map<number, unknown>()

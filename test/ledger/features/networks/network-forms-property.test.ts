@@ -1,6 +1,6 @@
 // Randomly resizes, splits, merges and moves networks in use. No allocation may be lost, and all statistics must match
 // those of a reference model (ModelSpace) that counts each address. A World is a ledger with in-memory storage.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Command, formatAddress, formatCidr } from '../../../../src/ledger/index.js'
 import { isDeep, runs } from '../../../support/depth.js'
 import { t } from '../../../support/tap.js'
@@ -103,8 +103,8 @@ function assertSame(found: unknown, wanted: unknown, what: string): void {
   if (text(found) !== text(wanted)) throw new Error(`${what}: ${text(found)}, not ${text(wanted)}`)
 }
 
-t.test('reshaping networks in use loses no allocation', t => {
-  fc.assert(
+t.test('reshaping networks in use loses no allocation', async t => {
+  await fc.assert(
     fc.property(commands, commands => {
       const world = new World()
       world.result({ type: 'vrf.create', name: 'red', description: null })

@@ -158,7 +158,7 @@ const { object } = fc.letrec<{ value: Json; object: JsonObject }>(tie => ({
 }))
 
 t.test('mergeJson follows RFC 7396 for any target and patch', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(object, object, (target, patch) => {
       const before = JSON.stringify([target, patch])
       const result = mergeJson(target, patch)
@@ -171,7 +171,7 @@ t.test('mergeJson follows RFC 7396 for any target and patch', async t => {
 })
 
 t.test('utf8Bytes matches Buffer.byteLength', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), text => {
       t.equal(utf8Bytes(text), Buffer.byteLength(text))
     }),

@@ -1,7 +1,7 @@
 // Finding a country's next free region, checked against brute force, and the cost of the search in a crowded country. A
 // region is a 10.X.Y.0/24 network; X identifies its country. A site is a /24 where a region could go.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Country } from '../../../../src/ledger/features/regions/entities.js'
 import { lowestFreeRegion } from '../../../../src/ledger/features/regions/region-queries.js'
 import {
@@ -70,7 +70,7 @@ function lowestFree({ rows }: World): bigint | undefined {
 }
 
 t.test('the next region is the lowest empty site', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 30 }), steps => {
       const world = new World()
       const { id: _, createdMs, updatedMs, revision, ...facts } = COUNTRY

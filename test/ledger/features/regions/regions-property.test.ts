@@ -1,6 +1,6 @@
 // Runs random commands, then checks region statistics and the next free region against a count address by address, also
 // after a restart. A region is a 10.X.Y.0/24 network; X identifies its country.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Test } from 'tap'
 import {
   type Allocation,
@@ -190,7 +190,7 @@ function expectSameAsRecount(t: Test, world: World): void {
 }
 
 t.test('region statistics match a recount, also after a restart', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(command, { minLength: 5, maxLength: 40 }), commands => {
       const world = new World()
       const country = { continent: 'x', xFirst: X, xLast: X }

@@ -319,11 +319,11 @@ const step = fc.record({
 })
 
 t.test('with two leaders reporting, each event is delivered or given up exactly once', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(step, { maxLength: 60 }),
       fc.integer({ min: 1, max: EVENTS_MAX }),
-      fc.infiniteStream(fc.nat(2)),
+      fc.iterator(fc.nat(2), { minLength: Number.POSITIVE_INFINITY }),
       (steps, eventCount, chances) => {
         const world = worldOfWebhook()
         const isUp = () => chances.next().value !== 0

@@ -1,6 +1,6 @@
 // Conversion between addresses and the 16-byte blobs that the database stores.
 import { Buffer } from 'node:buffer'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   addressToBytes,
   bytesToAddress,
@@ -24,7 +24,7 @@ t.test('blobs are big-endian', async t => {
 })
 
 t.test('a blob matches the address in hexadecimal, and converts back to it', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(addresses, value => {
       const bytes = addressToBytes(value)
       const hex = Buffer.from(bytes).toString('hex')
@@ -39,7 +39,7 @@ t.test('a blob matches the address in hexadecimal, and converts back to it', asy
 })
 
 t.test('blobs sort in the same order as their addresses', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(addresses, addresses, (a, b) => {
       const order = Buffer.compare(addressToBytes(a), addressToBytes(b))
       return order === (a < b ? -1 : a > b ? 1 : 0)

@@ -1,6 +1,6 @@
 // Parsing and formatting of IPv4 and IPv6 addresses, checked against the RFCs, Node and the ip-num library.
 import { isIPv4, isIPv6 } from 'node:net'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { IPv4, IPv6 } from 'ip-num'
 import { formatAddress, parseAddress } from '../../../../src/ledger/space/address/address-text.js'
 import { explainInvalidAddress } from '../../../../src/ledger/space/address/explain-address.js'
@@ -83,26 +83,26 @@ t.test('addresses are formatted in the canonical form of RFC 5952', async t => {
 
 t.test('IPv4 text is refused exactly when Node refuses it', async () => {
   const check = (text: string) => (parseAddress(text)?.family === 4) === isIPv4(text)
-  fc.assert(fc.property(fc.oneof(nearIpv4, fc.string(), fc.ipV4()), check), runs(5000))
+  await fc.assert(fc.property(fc.oneof(nearIpv4, fc.string(), fc.ipV4()), check), runs(5000))
 })
 
 t.test('IPv6 text is refused when Node refuses it, and whenever it has a zone id', async t => {
   const check = (text: string) =>
     (parseAddress(text)?.family === 6) === (isIPv6(text) && !text.includes('%'))
-  fc.assert(fc.property(fc.oneof(nearIpv6, fc.string(), fc.ipV6()), check), runs(20_000))
+  await fc.assert(fc.property(fc.oneof(nearIpv6, fc.string(), fc.ipV6()), check), runs(20_000))
   t.equal(parseAddress('fe80::1%eth0'), null)
   t.equal(parseAddress('fe80::%1'), null)
 })
 
 t.test('values agree with ip-num in both directions', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(ipv4Values, value => {
       const text = formatAddress(4, value)
       return text === IPv4.fromNumber(value).toString() && parseAddress(text)?.value === value
     }),
     runs(),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.ipV6(), text => {
       const parsed = parseAddress(text)
       return parsed?.family === 6 && parsed.value === IPv6.fromString(text).value
@@ -112,7 +112,7 @@ t.test('values agree with ip-num in both directions', async () => {
 })
 
 t.test('IPv6 text agrees with the URL serializer, and reads back', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(ipv6Values, value => {
       const text = formatAddress(6, value)
       const mapped = value >> 32n === 0xffffn
@@ -155,7 +155,7 @@ t.test('a refused text is explained, an accepted one is not', async t => {
     t.equal(explainInvalidAddress(text)?.text, reason, text)
   }
   t.equal(explainInvalidAddress('10.0.0.1'), null)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(nearIpv4, nearIpv6, fc.string()), text => {
       const reason = explainInvalidAddress(text)
       return parseAddress(text) === null

@@ -1,5 +1,5 @@
 // Parsing and formatting of CIDRs, checked against the ip-num library.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { IPv4CidrRange, IPv6CidrRange } from 'ip-num'
 import { formatAddress } from '../../../../src/ledger/space/address/address-text.js'
 import { formatCidr, parseCidr } from '../../../../src/ledger/space/address/cidr-text.js'
@@ -53,7 +53,7 @@ t.test('anything but address/length is refused, naming what is wrong', async t =
 })
 
 t.test('IPv4 networks agree with ip-num', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.ipV4(), fc.nat(32), (address, length) => {
       const network = parseCidr(`${address}/${length}`)
       if ('reason' in network) return false
@@ -70,7 +70,7 @@ t.test('IPv4 networks agree with ip-num', async () => {
 
 t.test('IPv6 networks agree with ip-num', async () => {
   const values = fc.bigInt({ min: 0n, max: 2n ** 128n - 1n })
-  fc.assert(
+  await fc.assert(
     fc.property(values, fc.nat(128), (value, length) => {
       const text = `${formatAddress(6, value)}/${length}`
       const network = parseCidr(text)
@@ -87,7 +87,7 @@ t.test('IPv6 networks agree with ip-num', async () => {
 })
 
 t.test('canonical text reads back as the same network', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.ipV4(), fc.ipV6()), fc.nat(32), (address, length) => {
       const network = parseCidr(`${address}/${length}`)
       if ('reason' in network) return false

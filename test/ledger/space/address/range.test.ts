@@ -1,5 +1,5 @@
 // Address range arithmetic: usable addresses, sizes, containment and overlap.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { formatAddress } from '../../../../src/ledger/space/address/address-text.js'
 import { parseCidr } from '../../../../src/ledger/space/address/cidr-text.js'
 import {
@@ -60,7 +60,7 @@ t.test('containment, overlap and size agree with counting addresses', async () =
     .map(([a, b]) => ({ first: BigInt(Math.min(a, b)), last: BigInt(Math.max(a, b)) }))
   const members = (range: { first: bigint; last: bigint }) =>
     Array.from({ length: 13 }, (_, i) => BigInt(i)).filter(i => range.first <= i && i <= range.last)
-  fc.assert(
+  await fc.assert(
     fc.property(ranges, ranges, (a, b) => {
       const inA = new Set(members(a))
       const inB = members(b)
@@ -78,7 +78,7 @@ t.test('two networks are either nested or disjoint', async () => {
   const networks = fc
     .tuple(fc.ipV4(), fc.integer({ min: 24, max: 32 }))
     .map(([address, length]) => networkRange(network(`10.0.0.${address.split('.')[3]}/${length}`)))
-  fc.assert(
+  await fc.assert(
     fc.property(
       networks,
       networks,

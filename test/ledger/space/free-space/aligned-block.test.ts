@@ -1,6 +1,6 @@
 // Finding the largest aligned block in an interval, checked against brute force. An address is stored as `width`
 // 32-bit words.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { splitWords } from '../../../../src/ledger/space/address/words.js'
 import { largestBlock } from '../../../../src/ledger/space/free-space/aligned-block.js'
 import { runs } from '../../../support/depth.js'
@@ -48,7 +48,7 @@ t.test('the result for any interval matches brute force', async t => {
       return BigInt.asUintN(128, (invert ? ~value : value) + BigInt(add))
     })
   const ends = fc.oneof(edgeValues, fc.bigInt({ min: 0n, max: 2n ** 128n - 1n }))
-  t.doesNotThrow(() =>
+  await t.resolves(
     fc.assert(
       fc.property(ends, ends, (a, b) => {
         const [first, last] = a < b ? [a, b] : [b, a]

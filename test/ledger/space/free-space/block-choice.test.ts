@@ -1,5 +1,5 @@
 // Placement strategies (which free block a pool hands out next), checked against a brute-force model.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { PlacementStrategy } from '../../../../src/ledger/core/entities.js'
 import type {
   BlockChoice,
@@ -162,19 +162,18 @@ class Pool {
 for (const strategy of STRATEGIES) {
   t.test(`${strategy}: matches the model, whether updated incrementally or rebuilt`, async t => {
     for (const range of ranges) {
-      t.doesNotThrow(
-        () =>
-          fc.assert(
-            fc.property(steps, all => {
-              const pool = new Pool(range, strategy)
-              for (const step of all) {
-                pool.run(step)
-                const difference = pool.difference()
-                if (difference !== null) throw new Error(difference)
-              }
-            }),
-            runs(50),
-          ),
+      await t.resolves(
+        fc.assert(
+          fc.property(steps, all => {
+            const pool = new Pool(range, strategy)
+            for (const step of all) {
+              pool.run(step)
+              const difference = pool.difference()
+              if (difference !== null) throw new Error(difference)
+            }
+          }),
+          runs(50),
+        ),
         `${range.first}..${range.last}`,
       )
     }
@@ -203,7 +202,7 @@ t.test('the choice among the addresses that are free in two spaces matches the m
         }
       }
     })
-    t.doesNotThrow(() => fc.assert(check, runs(30)), strategy)
+    await t.resolves(fc.assert(check, runs(30)), strategy)
   }
 })
 

@@ -1,5 +1,5 @@
 // FreeSpace, the set of free addresses in a range, checked against a model with one boolean per address.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { FreeSpace } from '../../../../src/ledger/space/free-space/free-space.js'
 import { runs } from '../../../support/depth.js'
 import { t } from '../../../support/tap.js'
@@ -120,21 +120,20 @@ function rangeForStep(space: FreeSpace, step: Step): Range | null {
 
 t.test('any sequence of takes and releases matches the model', async t => {
   for (const range of ranges) {
-    t.doesNotThrow(
-      () =>
-        fc.assert(
-          fc.property(steps, all => {
-            const { space, tree } = openWithTree(range)
-            const model = new FreeSpaceModel(range)
-            return all.every(step => {
-              const place = rangeForStep(space, step)
-              if (place !== null && !toggle(space, model, place.first, place.last)) return false
-              checkTree(tree)
-              return agree(space, model, step, place ?? range)
-            })
-          }),
-          runs(60),
-        ),
+    await t.resolves(
+      fc.assert(
+        fc.property(steps, all => {
+          const { space, tree } = openWithTree(range)
+          const model = new FreeSpaceModel(range)
+          return all.every(step => {
+            const place = rangeForStep(space, step)
+            if (place !== null && !toggle(space, model, place.first, place.last)) return false
+            checkTree(tree)
+            return agree(space, model, step, place ?? range)
+          })
+        }),
+        runs(60),
+      ),
       `${range.first}..${range.last}`,
     )
   }
@@ -145,37 +144,36 @@ t.test('a bulk build equals taking one by one', async t => {
     maxLength: 60,
   })
   for (const range of ranges) {
-    t.doesNotThrow(
-      () =>
-        fc.assert(
-          fc.property(gapsAndSizes, all => {
-            const taken: Range[] = []
-            let next = range.first
-            for (const [gap, size] of all) {
-              const first = next + BigInt(gap)
-              const last = first + BigInt(size) - 1n
-              if (last > range.last) break
-              taken.push({ first, last })
-              next = last + 1n
-            }
-            const built = FreeSpace.fromTaken(range, taken)
-            const space = new FreeSpace(range)
-            for (const { first, last } of taken) space.take(first, last)
-            return (
-              built.freeCount === space.freeCount &&
-              built.intervalCount === space.intervalCount &&
-              same(built.intervals(range.first, 1000), space.intervals(range.first, 1000))
-            )
-          }),
-          runs(60),
-        ),
+    await t.resolves(
+      fc.assert(
+        fc.property(gapsAndSizes, all => {
+          const taken: Range[] = []
+          let next = range.first
+          for (const [gap, size] of all) {
+            const first = next + BigInt(gap)
+            const last = first + BigInt(size) - 1n
+            if (last > range.last) break
+            taken.push({ first, last })
+            next = last + 1n
+          }
+          const built = FreeSpace.fromTaken(range, taken)
+          const space = new FreeSpace(range)
+          for (const { first, last } of taken) space.take(first, last)
+          return (
+            built.freeCount === space.freeCount &&
+            built.intervalCount === space.intervalCount &&
+            same(built.intervals(range.first, 1000), space.intervals(range.first, 1000))
+          )
+        }),
+        runs(60),
+      ),
       `${range.first}..${range.last}`,
     )
   }
 })
 
 t.test('undoing takes and releases in reverse order gives the same free space back', async t => {
-  t.doesNotThrow(() =>
+  await t.resolves(
     fc.assert(
       fc.property(steps, steps, (setupSteps, undoneSteps) => {
         const range = { first: 0x0a000000n, last: 0x0a0000ffn }

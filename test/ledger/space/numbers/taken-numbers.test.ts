@@ -1,5 +1,5 @@
 // TakenNumbers, which counts the taken numbers in any range by keeping totals for groups of consecutive numbers.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { TakenNumbers } from '../../../../src/ledger/space/numbers/taken-numbers.js'
 import { runs } from '../../../support/depth.js'
 import { t } from '../../../support/tap.js'
@@ -14,7 +14,7 @@ const numbers = fc
   .map(([base, offset]) => Math.min(Math.max(base + offset, 0), LAST))
 
 t.test('the count for any range matches brute force', async t => {
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(numbers, { maxLength: 60 }),
       fc.array(numbers, { minLength: 2 }),

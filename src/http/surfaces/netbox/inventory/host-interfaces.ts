@@ -36,7 +36,8 @@ export function withHostInterfaces(route: Route): Route {
       const query = readListQuery(searchParamsOf(input.query))
       // With `fetch_all: false`, the plugin also names the hosts that it wants.
       const { virtual_machine_id: ids, ...others } = Object.fromEntries(query.filters)
-      if (String(new URLSearchParams(others)) !== list.filters) return route.handle(call, input)
+      const pairs = Object.entries(others).map(([name, values]) => [name, values.join()])
+      if (String(new URLSearchParams(pairs)) !== list.filters) return route.handle(call, input)
       await call.awaitRead()
       const context = contextOf(call)
       const filters = new Map(ids === undefined ? [] : [['id', ids]])

@@ -1,10 +1,8 @@
-// Tests that a current Node needs no compiler to pack a fresh clone, as the Dockerfile does, or to start it.
-import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
+// Tests that no compiler is needed to pack a fresh clone, as the Dockerfile does, or to start it.
 import { restoreExtraCertificates } from '../support/extra-certificates.js'
 import { freePorts } from '../support/processes.js'
 import { t } from '../support/tap.js'
-import { COMPILES_SQLITE, PACKED_FILES, pathWith } from './check-install.js'
+import { PACKED_FILES, pathWith } from './check-install.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { cloneInto } from './fresh-clone.js'
 import { allocate, createNetwork } from './http.js'
@@ -13,9 +11,7 @@ import { runBash } from './workflow.js'
 
 restoreExtraCertificates()
 
-const skip = COMPILES_SQLITE && 'this Node needs a compiler'
-
-t.test('a fresh clone packs and starts on a current Node without a compiler', { skip }, async t => {
+t.test('a fresh clone packs and starts without a compiler', async t => {
   const clone = await cloneInto(temporaryDirectory(t))
   const environment = {
     PATH: pathWith(process.execPath),
@@ -31,8 +27,6 @@ t.test('a fresh clone packs and starts on a current Node without a compiler', { 
   t.match(packed.printed, /^ipam-\d+\.\d+\.\d+\.tgz\n$/, 'packing changes no file of the clone')
   const listed = await runBash('tar tzf ipam-*.tgz', { directory: clone })
   for (const path of PACKED_FILES) t.match(listed.printed, `package/${path}\n`)
-  const drivers = readdirSync(join(clone, 'node_modules')).filter(name => name.includes('sqlite'))
-  t.same(drivers, ['better-sqlite3'])
 
   const [port] = await freePorts(1)
   const program = new NpmProgram(t, ['start', '--', '--port', String(port)], environment, clone)
