@@ -1,7 +1,7 @@
 // The open connections of the HTTP server, and what a shutdown needs to know about them.
 import type { Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
-import type { Gauge } from 'prom-client'
+import type { Gauge } from '@prometheus-io/client'
 import type { ServiceClock } from '../service/index.js'
 
 /**
@@ -23,9 +23,7 @@ export class Connections {
     readonly gauge: Gauge,
   ) {}
 
-  /** May be called twice for one socket: when an Upgrade header is ignored, the socket is given back to the server. */
   add(socket: Socket): void {
-    if (this.#accepted.has(socket)) return
     this.lastChangeMs = this.clock.monotonicMs()
     this.#accepted.set(socket, this.lastChangeMs)
     this.gauge.set(this.#accepted.size)
@@ -37,7 +35,6 @@ export class Connections {
   }
 
   addSecured(socket: TLSSocket): void {
-    if (this.#secured.has(socket)) return
     this.#secured.set(socket, this.clock.monotonicMs())
     socket.once('close', () => this.#secured.delete(socket))
   }

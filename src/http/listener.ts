@@ -13,7 +13,7 @@ import type { HttpMetrics } from './metrics.js'
 import type { HttpOptions, HttpTls, ListenAddress } from './options.js'
 import type { ListenDependencies } from './ports.js'
 import { stopListening } from './stop-listening.js'
-import { type ApiServer, createUpgrader } from './upgrade.js'
+import { type ApiServer, createUpgrader, isWebSocketUpgrade } from './upgrade.js'
 
 /** How often to check for slow connections. */
 const CONNECTION_CHECK_MS = 1000
@@ -115,11 +115,12 @@ export class Listener {
       joinDuplicateHeaders: true,
       // We handle a missing Host header ourselves.
       requireHostHeader: false,
+      shouldUpgradeCallback: isWebSocketUpgrade,
     }
     const server = tls === null ? createServer(http) : this.#createTlsServer(http, tls)
     server.timeout = options.socketIdleTimeoutMs
     server.maxConnections = options.connectionsMax
-    // Allow one header more than the limit, so that the dispatcher can detect an excess and refuse the request. Node 24
+    // Allow one header more than the limit, so that the dispatcher can detect an excess and refuse the request. Node
     // drops all headers beyond this count.
     server.maxHeadersCount = options.headersMax + 1
     const handle: Handler = (request, response, prepare) => {
@@ -129,7 +130,7 @@ export class Listener {
       else this.handler(request, response, prepare)
     }
     server.on('request', (request, response) => handle(request, response))
-    server.on('upgrade', createUpgrader(server, handle))
+    server.on('upgrade', createUpgrader(handle))
     server.on('clientError', (error: NodeJS.ErrnoException, socket: Socket) =>
       refuseUnparsed(error, socket, this.dependencies.nodeHeaders()),
     )
