@@ -79,7 +79,7 @@ export class BackupReader {
   }
 
   #readState(state: Uint8Array): void {
-    for (let offset = 0; offset < state.length; ) {
+    for (let offset = 0; offset < state.length;) {
       const part = state.subarray(offset, offset + CHUNK_BYTES - this.#chunkBytes)
       this.#chunkHash.update(part)
       this.#stateHash.update(part)

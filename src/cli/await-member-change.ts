@@ -58,7 +58,7 @@ export async function awaitMemberChange(
   const { timeoutMs, onProgress } = options
   const watch = new ChangeWatch(client, change, options.wait)
   const deadlineMs = timeoutMs === null ? Number.POSITIVE_INFINITY : performance.now() + timeoutMs
-  for (let lastMessage = ''; ; ) {
+  for (let lastMessage = ''; ;) {
     const message = await watch.step()
     if (message === null) return watch.lastStatus
     if (message !== lastMessage) onProgress(message)

@@ -180,7 +180,7 @@ export class Client {
     params: ApiRequest['params'] = {},
   ): Promise<Answer<'GET', P>> {
     const rows: unknown[] = []
-    for (let next: ApiRequest['query'] | null = { limit: PAGE_ROWS }; next !== null; ) {
+    for (let next: ApiRequest['query'] | null = { limit: PAGE_ROWS }; next !== null;) {
       const query: NonNullable<ApiRequest['query']> = {
         ...(filters as ApiRequest['query']),
         ...next,

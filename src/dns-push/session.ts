@@ -13,8 +13,7 @@ import { type Server, ServerRecords } from './server-records.js'
 import { Updater } from './updater.js'
 
 export type Identity =
-  | { readonly keyFile: string }
-  | { readonly keytab: string; readonly principal: string }
+  { readonly keyFile: string } | { readonly keytab: string; readonly principal: string }
 
 export type PushOptions = {
   readonly wanted: WantedNames

@@ -89,7 +89,7 @@ class ZoneFollower implements WantedNames {
    */
   async #catchUp(copy: Copy, signal: AbortSignal): Promise<CaughtUp | null> {
     const names = new Map<string, Api.NameSets>()
-    for (let { position } = copy; ; ) {
+    for (let { position } = copy; ;) {
       const changes = await this.requests.changes(position, signal)
       if (changes.state === 'reset' || changes.cluster_uuid !== copy.clusterId) return null
       for (const name of changes.names) names.set(name.name, name)

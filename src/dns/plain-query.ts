@@ -58,7 +58,7 @@ export function readPlainQuery(bytes: Buffer): Query | null {
 /** Into `keyBytes`, in lower case. @returns its length; -1 for the root and for a name that is not plain */
 function copyName(bytes: Buffer): number {
   let length = -1
-  for (let at = HEADER_BYTES; bytes[at] !== 0; ) {
+  for (let at = HEADER_BYTES; bytes[at] !== 0;) {
     const size = bytes[at++] ?? Infinity
     if (size > LABEL_BYTES_MAX || length + 1 + size > NAME_LENGTH_MAX) return -1
     if (length >= 0) keyBytes[length] = DOT

@@ -23,7 +23,7 @@ export function resolve(
       return { rcode, zone, answers, isNegative, isStale, lookedAt: names.lookedAt }
     return isNegative ? { rcode: 'SERVFAIL' } : { rcode, zone, answers, isStale }
   }
-  for (let name = asked; ; ) {
+  for (let name = asked; ;) {
     const above = names.delegationAbove(name)
     let records = above.length > 0 ? above : names.recordsAt(name)
     const ns = name === zone.name ? [] : records.filter(record => record.type === 'NS')

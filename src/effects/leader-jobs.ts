@@ -206,7 +206,7 @@ export class LeaderJobs {
     if (nowMs - this.#endedAllocationScan.fullScanMs > FULL_SCAN_EVERY_MS)
       this.#endedAllocationScan = { revision: 0, fullScanMs: nowMs }
     let range = { fromRevision: this.#endedAllocationScan.revision, fromId: 0, beforeRevision }
-    for (let isDone = false; !isDone && this.#isActive(); ) {
+    for (let isDone = false; !isDone && this.#isActive();) {
       const scan = pastAllocations.search(range, SCAN_ROWS_MAX)
       range = scan.range
       // 'under-way': the scan has found nothing to delete yet.

@@ -127,7 +127,7 @@ class SettingsShifter {
   /** Each is a prefix length, the octets that it covers, and a router. @returns null if the bytes are no routes */
   #routes(bytes: Buffer): Buffer | null {
     const parts: Buffer[] = []
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const length = bytes.readUInt8(at)
       const routerAt = at + 1 + Math.ceil(length / 8)
       if (length > 32 || routerAt + ADDRESS_BYTES > bytes.length) return null

@@ -10,8 +10,7 @@ const workbooks: typeof import('node-xlsx') = createRequire(import.meta.url)('no
 
 /** First the entries; then the kinds, one for each sheet, until the answer is null instead of a piece of the file. */
 export type WorkbookQuestion =
-  | { readonly entries: readonly Entry[] }
-  | { readonly kinds: readonly EntryKind[] }
+  { readonly entries: readonly Entry[] } | { readonly kinds: readonly EntryKind[] }
 
 /** null after a batch of entries, and after the last piece. */
 export type WorkbookAnswer = Uint8Array | { readonly refusal: string } | null

@@ -84,7 +84,7 @@ function openSession(host: string, access: SnmpAccess): Session {
 /** A column's values by their index. The package's own walk follows a faulty agent for ever. */
 async function walk(session: Session, column: string): Promise<Column> {
   const values = new Map<string, Varbind['value']>()
-  for (let after = column; values.size < ROWS_MAX; ) {
+  for (let after = column; values.size < ROWS_MAX;) {
     const page = await new Promise<Varbind[]>((resolve, reject) =>
       session.getBulk([after], 0, ROWS_PER_REQUEST, (error, varbinds) =>
         error ? reject(error) : resolve(varbinds?.flat() ?? []),

@@ -7,7 +7,7 @@ const PAGE_ROWS = 128
 export function* allPages<Row extends { readonly id: number }>(
   readPage: (page: PageRequest) => readonly Row[],
 ): Generator<Row, void, void> {
-  for (let afterId = 0; ; ) {
+  for (let afterId = 0; ;) {
     const page = readPage({ afterId, limit: PAGE_ROWS })
     yield* page
     const last = page[PAGE_ROWS - 1]

@@ -55,7 +55,7 @@ export function prepareStretches(
      FROM ${rows} AND first <= ?`,
   )
   return function* (networkId) {
-    for (let after: Buffer | undefined = START; after !== undefined; ) {
+    for (let after: Buffer | undefined = START; after !== undefined;) {
       const end: Buffer | undefined = pageEnd.get(networkId, after)
       yield* unpack(networkId, readPage.get(networkId, after, end ?? END) as Page)
       after = end

@@ -20,7 +20,7 @@ function* readOfRecords(db: Database): Generator<StoredReference> {
     )
     .raw()
   const types = [recordTypes.codeOf('A'), recordTypes.codeOf('AAAA')]
-  for (let afterId: number | undefined = 0; afterId !== undefined; ) {
+  for (let afterId: number | undefined = 0; afterId !== undefined;) {
     const page = select.all(afterId, ...types) as RecordRaw[]
     for (const [vrfId, ip] of page) yield [vrfId, ip]
     afterId = page[PAGE_ROWS - 1]?.[2]
@@ -35,7 +35,7 @@ function* readOfHosts(db: Database): Generator<StoredReference> {
        WHERE (${key}) > (?, ?, ?) ORDER BY ${key} LIMIT ${PAGE_ROWS}`,
     )
     .raw()
-  for (let after: HostKey = ['', 0, 0]; ; ) {
+  for (let after: HostKey = ['', 0, 0]; ;) {
     const page = select.all(...after) as [vrfId: number, ...HostKey][]
     for (const [vrfId, ...hostKey] of page) {
       yield [vrfId, hostKey[0]]

@@ -45,7 +45,7 @@ export async function packHistory(db: Database, cacheBytes: number, log: Log): P
 async function packSlices(db: Database): Promise<void> {
   const packer = new ChangePacker(db, readState(db))
   const packAfter = db.transaction((after: number) => packer.packLooseAfter(after, SLICE_LINES))
-  for (let done: number | null = -1; done !== null; ) {
+  for (let done: number | null = -1; done !== null;) {
     done = packAfter.immediate(done)
     db.pragma('wal_checkpoint(TRUNCATE)')
     await setImmediate()

@@ -102,7 +102,7 @@ export function outsideGrants(
     .map(cidrOf)
     .filter(one => one.family === network.family && one.prefixLength > network.prefixLength)
     .map(networkRange)
-  for (let rest = free; ; ) {
+  for (let rest = free; ;) {
     const first = choose(rest)
     if (first === null && rest === free) return null
     if (first === null)

@@ -67,7 +67,7 @@ export function chooseUnused(
     free.filter(one => first <= one && one < first + size && useOf(space, where, one) !== null)
   const usual = choose(free)
   if (usual === null || usedIn(usual).length === 0) return usual
-  for (let rest = free.filter(address => !isReferenced(space, where, address)); ; ) {
+  for (let rest = free.filter(address => !isReferenced(space, where, address)); ;) {
     const first = choose(rest)
     const used = first === null ? [] : usedIn(first)
     if (used.length === 0) return first

@@ -74,9 +74,7 @@ export type Unleased = {
 
 /** What we know of the address that the client asks for. */
 export type AddressCase =
-  | { readonly is: Settled }
-  | { readonly is: 'its-static'; readonly own: Allocation }
-  | Unleased
+  { readonly is: Settled } | { readonly is: 'its-static'; readonly own: Allocation } | Unleased
 
 /**
  * Who answered the probe for this packet. Behind a relay, the MAC address of the replying device is unknown, so

@@ -162,7 +162,7 @@ function* freeFrom(supply: Supply, hash: number, find: StretchFinder): Generator
     skip -= last - first + 1n
   }
   for (const { id, first, last } of [...after, ...before])
-    for (let from = first; from <= last; ) {
+    for (let from = first; from <= last;) {
       const [free] = find(id, from)
       if (free === undefined) break
       const end = Math.min(Number(free.last), Number(last))

@@ -221,7 +221,7 @@ function checkHeader(bytes: Buffer): Cause | null {
 /** Adds the packet's options to `options`, and stops at the first malformed one, whose error it returns. */
 export function readOptions(bytes: Buffer, options: Map<number, Buffer>): Cause | null {
   const readField = (start: number, end: number, name: string): Cause | null => {
-    for (let next = start; next < end && bytes[next] !== END; ) {
+    for (let next = start; next < end && bytes[next] !== END;) {
       const code = bytes[next++] as number
       if (code === PAD) continue
       const valueEnd = next + 1 + (bytes[next] ?? 0)

@@ -31,7 +31,7 @@ export function hasBadLink(agent: Buffer | undefined): boolean {
  */
 export function subOptionIn(agent: Buffer | undefined, code: number): Buffer | undefined {
   let found: Buffer | undefined
-  for (let next = 0; agent !== undefined && next < agent.length; ) {
+  for (let next = 0; agent !== undefined && next < agent.length;) {
     const end = next + 2 + (agent[next + 1] ?? 0)
     if (agent[next] === code && end <= agent.length) found = agent.subarray(next + 2, end)
     next = end

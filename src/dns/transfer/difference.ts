@@ -35,7 +35,7 @@ export async function readDifference(
   const deleted: ResourceRecord[] = []
   const added: ResourceRecord[] = []
   let position = { revision: since, n: WHOLE_REVISION }
-  for (let readCount = 0; readCount <= CHANGES_MAX; ) {
+  for (let readCount = 0; readCount <= CHANGES_MAX;) {
     await nextTurn()
     const reads = await read()
     // While the floor stays, the zones give each host the same records in this zone.

@@ -64,7 +64,7 @@ export function* crossingsToReview(
 }
 
 function* activeRules({ personal }: RuleReads): Generator<NotificationRule, void> {
-  for (let afterId = 0; ; ) {
+  for (let afterId = 0; ;) {
     const rules = personal.activeRules({ afterId, limit: PAGE_ROWS })
     yield* rules
     if (rules.length < PAGE_ROWS) return

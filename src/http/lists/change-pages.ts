@@ -68,7 +68,7 @@ export async function findShownChanges(
 ): Promise<RenderedChange[]> {
   const shown: RenderedChange[] = []
   const limit = Math.min(search.limit, ROWS_PER_SEARCH)
-  for (let query = { ...search, limit }; ; ) {
+  for (let query = { ...search, limit }; ;) {
     const { rows } = await withSignal(call, signal => call.view.searchIndex.changes(query, signal))
     for (const row of rows) {
       const json = render(row)

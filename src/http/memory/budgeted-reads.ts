@@ -37,7 +37,7 @@ export async function repeatWithMemory(
   attempt: () => Promise<void>,
 ): Promise<void> {
   const { app, startedMs } = call
-  for (let error = failure; ; ) {
+  for (let error = failure; ;) {
     if (!(error instanceof NeedsMemory && call.isRepeatable)) throw error
     const remainingMs = startedMs + call.memory.waitMs - app.clock.monotonicMs()
     if (remainingMs <= 0) throw app.service.memory.refuse()

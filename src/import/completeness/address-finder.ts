@@ -39,7 +39,7 @@ export function addressesIn(text: string): Iterable<Mention> {
 
 function* find(text: string): Generator<Mention> {
   // Not `matchAll`, which copies the pattern for each text.
-  for (let end = 0; ; ) {
+  for (let end = 0; ;) {
     ADDRESS.lastIndex = end
     const match = ADDRESS.exec(text)
     if (match === null) return

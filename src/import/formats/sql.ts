@@ -115,7 +115,7 @@ function* tuplesOf(
     const texts: string[] = []
     const offset = TUPLE_START.lastIndex
     VALUE.lastIndex = offset
-    for (let isOpen = true; isOpen; ) {
+    for (let isOpen = true; isOpen;) {
       const value = VALUE.exec(text)
       if (value === null) return yield { offset, texts: null }
       texts.push(textOf(value))

@@ -28,7 +28,7 @@ export class SheetRows implements Iterable<SheetRow> {
   /** The row with this number in the spreadsheet. */
   numbered(row: number): SheetRow | undefined {
     if (this.#last?.row === row) return this.#last
-    for (let [from, to] = [0, this.length]; from < to; ) {
+    for (let [from, to] = [0, this.length]; from < to;) {
       const middle = (from + to) >> 1
       if (this.#row(middle).row < row) from = middle + 1
       else to = middle

@@ -17,9 +17,7 @@ type Rule<C> = (context: CommandContext, command: C) => Decision
  * Changing the entry of a released command needs a new command version.
  */
 type RuleEntry<C> =
-  | readonly [Rule<C>]
-  | readonly [Rule<C>, 'account']
-  | readonly [Rule<C>, ...Scoped<C>]
+  readonly [Rule<C>] | readonly [Rule<C>, 'account'] | readonly [Rule<C>, ...Scoped<C>]
 
 /** Every command must have an entry in `rules`, or the feature does not compile. */
 export type Feature<Descriptions> = {

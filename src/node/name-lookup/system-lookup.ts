@@ -11,8 +11,7 @@ export type LookupQuestion = {
 export type LookupFailure = { readonly message: string; readonly code?: string }
 
 export type LookupAnswer =
-  | { readonly addresses: readonly LookupAddress[] }
-  | { readonly failure: LookupFailure }
+  { readonly addresses: readonly LookupAddress[] } | { readonly failure: LookupFailure }
 
 /** Never rejects. It cannot be cancelled, and occupies a thread of this process until the resolver gives up. */
 export async function askSystem({ hostname, options }: LookupQuestion): Promise<LookupAnswer> {

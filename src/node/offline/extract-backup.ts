@@ -27,6 +27,6 @@ export async function extractBackup(file: string, outputPath: string): Promise<B
 }
 
 async function writeAll(file: FileHandle, bytes: Uint8Array): Promise<void> {
-  for (let offset = 0; offset < bytes.length; )
+  for (let offset = 0; offset < bytes.length;)
     offset += (await file.write(bytes, offset)).bytesWritten
 }

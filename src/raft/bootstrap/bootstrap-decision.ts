@@ -57,8 +57,7 @@ export type BootstrapState =
 
 /** `record`: write the members to disk; then this node is a member. */
 export type BootstrapDecision =
-  | BootstrapState
-  | { readonly type: 'record'; readonly members: readonly BootstrapMember[] }
+  BootstrapState | { readonly type: 'record'; readonly members: readonly BootstrapMember[] }
 
 export function decideBootstrap(
   config: BootstrapConfig,

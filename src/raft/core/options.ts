@@ -46,11 +46,7 @@ export type RaftNodeStart = {
 
 export type ProposeResult = 'accepted' | 'not-leader' | 'overloaded'
 export type ProposeChangeResult =
-  | 'accepted'
-  | 'not-leader'
-  | 'change-in-flight'
-  | 'term-not-committed'
-  | 'invalid'
+  'accepted' | 'not-leader' | 'change-in-flight' | 'term-not-committed' | 'invalid'
 
 export type PeerProgress = {
   readonly nodeId: NodeId

@@ -30,7 +30,7 @@ export function* occupantPages(
   range: AddressRange,
   limit = OCCUPANTS_PER_READ,
 ): Generator<readonly Occupant[], void, void> {
-  for (let { first } = range; first <= range.last; ) {
+  for (let { first } = range; first <= range.last;) {
     const page = reads.occupants(networkId, first, range.last, limit)
     yield page
     const last = page[limit - 1]
@@ -45,7 +45,7 @@ export function* freeRangesOf(
   network: Network,
   start = network.first,
 ): Generator<AddressRange, void, void> {
-  for (let from = start; ; ) {
+  for (let from = start; ;) {
     const ranges = reads.freeRanges(network.id, from, RANGES_PER_READ)
     yield* ranges
     const last = ranges[RANGES_PER_READ - 1]

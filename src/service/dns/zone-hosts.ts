@@ -110,7 +110,7 @@ export class ZoneHosts {
   }
 
   *#byAddress({ id }: Network, range: AddressRange): Hosts {
-    for (let { first } = range; first <= range.last && !this.#isBeyondBounds(first); ) {
+    for (let { first } = range; first <= range.last && !this.#isBeyondBounds(first);) {
       const page = this.access.view.reads.occupants(id, first, range.last, PAGE_ROWS)
       for (const occupant of page) yield occupant.kind === 'allocation' ? occupant.allocation : null
       const last = page[PAGE_ROWS - 1]
@@ -123,7 +123,7 @@ export class ZoneHosts {
   *#withFullNames(): Hosts {
     const key = keyOfName(this.zone.name)
     yield* this.access.view.reads.names.claimsNamed(key)
-    for (let afterKey: string | null = `${key}.`; afterKey !== null; )
+    for (let afterKey: string | null = `${key}.`; afterKey !== null;)
       afterKey = yield* this.#untilLowerZone(key, afterKey)
   }
 

@@ -148,7 +148,7 @@ function inTreeOrder(a: Cidr, b: Cidr): number {
 
 function hasStartIn(starts: readonly Start[], cidr: Cidr): boolean {
   let from = 0
-  for (let to = starts.length; from < to; ) {
+  for (let to = starts.length; from < to;) {
     const middle = (from + to) >> 1
     if (byAddress(starts[middle] as Start, cidr) < 0) from = middle + 1
     else to = middle

@@ -83,7 +83,7 @@ export class EntityHistory {
   *#read(revision: number): Generator<Change> {
     let position = { revision: revision + 1, n: 0 }
     const found: Change[] = []
-    for (let isDone = false; !isDone; ) {
+    for (let isDone = false; !isDone;) {
       const page = this.reads.changesBefore(position, PAGE_SIZE)
       const own = page.filter(change => change.revision === revision)
       found.push(...own)

@@ -14,8 +14,7 @@ import type { Access } from '../access.js'
 import type { View } from '../view.js'
 
 export type FilterTerm =
-  | Exclude<IndexTerm, { type: 'label' }>
-  | { readonly type: 'label'; readonly label: WantedLabel }
+  Exclude<IndexTerm, { type: 'label' }> | { readonly type: 'label'; readonly label: WantedLabel }
 
 /** Every match of a filter must meet at least one term of each group. */
 export type TermGroups = readonly (readonly FilterTerm[])[]
@@ -108,7 +107,7 @@ export async function* candidateBatches(
 
 /** The scan that replaces the index: all live allocations with a higher id, in id order. */
 export function* allocationsAfter(id: number, view: View): Generator<Allocation> {
-  for (let afterId: number | undefined = id; afterId !== undefined; ) {
+  for (let afterId: number | undefined = id; afterId !== undefined;) {
     const rows = view.reads.allocationPage(
       { networkId: null, ended: false },
       { afterId, limit: PAGE_ROWS },

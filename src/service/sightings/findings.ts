@@ -124,7 +124,7 @@ function* findingsIn(reads: Reads, network: Network, range: AddressRange) {
 }
 
 function* sightingsIn({ plan }: Reads, { vrfId, family }: Network, { first, last }: AddressRange) {
-  for (let from = first; from <= last; ) {
+  for (let from = first; from <= last;) {
     const page = plan.sightings.page(vrfId, { family, first: from, last }, SIGHTINGS_PER_READ)
     yield* page
     from = (page[SIGHTINGS_PER_READ - 1]?.address ?? last) + 1n

@@ -97,7 +97,7 @@ function fillPage<Item extends Row>(
 ): Item[] {
   const limit = Math.max(count, BATCH_ROWS)
   const found: Item[] = []
-  for (let last: Item | undefined; ; ) {
+  for (let last: Item | undefined; ;) {
     const rows = read(last, limit)
     for (const row of rows) if (visibility.showsContent(row)) found.push(row)
     if (found.length >= count || rows.length < limit) return found.slice(0, count)

@@ -42,8 +42,7 @@ type Findings = {
   readonly endedGrantIds?: readonly number[]
 }
 export type RehearsalReport =
-  | Findings
-  | { readonly error: { readonly message: string; readonly stack: string } }
+  Findings | { readonly error: { readonly message: string; readonly stack: string } }
 
 /** Runs work on the current state file, holding off WAL resets meanwhile. */
 export type WhileReading = <T>(

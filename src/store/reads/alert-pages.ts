@@ -46,7 +46,7 @@ export class AlertPages {
 
   /** Newest first. Each page shows the state when it is read. */
   *alerts(filter: { readonly open: boolean }): Generator<Alert> {
-    for (let afterId: number | undefined = 0; afterId !== undefined; ) {
+    for (let afterId: number | undefined = 0; afterId !== undefined;) {
       const page = this.alertPage(filter, { afterId, limit: PAGE_ROWS })
       yield* page
       afterId = page[PAGE_ROWS - 1]?.id

@@ -34,7 +34,7 @@ export function* zoneParts(db: Database, zoneId: number, limit: number): Generat
   if (zone === undefined) return
   const zones = readZonesRelevantTo(db, zone.name)
   const names = new SqliteNameRows(db)
-  for (let afterId: number | undefined = 0; afterId !== undefined; ) {
+  for (let afterId: number | undefined = 0; afterId !== undefined;) {
     const page = names.recordPage(zoneId, { afterId, limit })
     yield { zone, records: page.filter(record => transferFaultOf(record) === null) }
     afterId = page[limit - 1]?.id
@@ -59,7 +59,7 @@ function* candidatePages(db: Database, zone: Zone, limit: number): Generator<All
       .flatMap(cidr => (cidr.family === family ? [cidr.first, lastAddress(cidr)] : []))
       .map(end => addressToBytes(end, Buffer.alloc(ADDRESS_BYTES)))
       .sort(Buffer.compare)
-    for (let afterId = ends.length > 0 ? 0 : undefined; afterId !== undefined; ) {
+    for (let afterId = ends.length > 0 ? 0 : undefined; afterId !== undefined;) {
       const page = select.all(afterId, zone.vrfId, family, ends[0], ends.at(-1), limit)
       yield page.map(allocationFromRaw)
       afterId = page[limit - 1]?.[0]

@@ -86,7 +86,7 @@ export class FileSink implements SnapshotSink {
     }
     await this.assertRoomForRest()
     try {
-      for (let written = 0; written < bytes.length; ) {
+      for (let written = 0; written < bytes.length;) {
         // A nearly full disk can cause a short write.
         const remaining = bytes.length - written
         written += (await this.#file.write(bytes, written, remaining, offset + written))

@@ -53,7 +53,7 @@ export class ChangeLines {
       for (const raw of lines)
         if (raw.position >= first && raw.position <= last && found.length < limit) found.push(raw)
     }
-    for (let from = first; from <= last && found.length < limit; ) {
+    for (let from = first; from <= last && found.length < limit;) {
       const block = this.#blockFrom.get(from)
       const looseEnd = Math.min(last, (block?.first ?? END) - 1)
       if (from <= looseEnd) take(this.#looseUp.all(from, looseEnd, limit - found.length))
@@ -76,7 +76,7 @@ export class ChangeLines {
       for (const raw of lines) if (raw.position < position && found.length < limit) found.push(raw)
     }
     take(this.#unwritten().toReversed())
-    for (let to = position - 1; to >= 0 && found.length < limit; ) {
+    for (let to = position - 1; to >= 0 && found.length < limit;) {
       const block = this.#blockUpTo(to)
       take(this.#looseDown.all((block?.last ?? -1) + 1, to, limit - found.length))
       if (block !== undefined && found.length < limit) take(this.#open(block).toReversed())

@@ -161,7 +161,7 @@ class ByKey<Row extends { readonly id: number }> {
   }
 
   *named(key: string, afterId = 0): Generator<Row> {
-    for (let id: number | undefined = afterId; id !== undefined; ) {
+    for (let id: number | undefined = afterId; id !== undefined;) {
       const page = this.#named(key, id)
       yield* page
       id = page[PAGE_ROWS - 1]?.id
@@ -169,7 +169,7 @@ class ByKey<Row extends { readonly id: number }> {
   }
 
   *below(key: string, afterKey = `${key}.`): Generator<Row> {
-    for (let after = afterKey; ; ) {
+    for (let after = afterKey; ;) {
       // The slash is the character after the dot.
       const page = this.#between(after, `${key}/`)
       yield* page

@@ -11,9 +11,7 @@ import { bulkOf } from './actions'
 import { withViewParams } from './useViewParams'
 
 export type Destination =
-  | { readonly ip: string }
-  | { readonly network_id: string }
-  | { readonly range_id: string }
+  { readonly ip: string } | { readonly network_id: string } | { readonly range_id: string }
 
 export const moveOf = (
   { id }: Allocation,

@@ -83,7 +83,7 @@ export class TakenIndex {
 
   /** The first free address in [from, end). Like the node, it skips ranges, unless it is to stay `within` one. */
   nextFree(from: bigint, end: bigint, within?: NamedRange): bigint | undefined {
-    for (let address = from; address < (within ? within.last + 1n : end); ) {
+    for (let address = from; address < (within ? within.last + 1n : end);) {
       const obstacle = this.at(address) ?? (within ? undefined : this.rangeAt(address))
       if (!obstacle) return address
       address = obstacle.last + 1n

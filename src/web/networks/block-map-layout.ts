@@ -59,7 +59,7 @@ export function layoutBlockMap(branch: TreeNode): MapTile[] {
 
 /** Splits a free range into the largest possible aligned blocks. */
 function* blocksIn(version: Version, gap: Gap): Iterable<Gap> {
-  for (let start = gap.start; start < gap.end; ) {
+  for (let start = gap.start; start < gap.end;) {
     const largest = largestBlockLength(version, start, gap.end)
     // An empty network is offered as a first subnet and the blocks after it, not as a whole.
     const length = largest > gap.parent.length ? largest : gap.length

@@ -41,9 +41,7 @@ export function useItem<P extends Path<'GET'>>(
 
 /** /api wraps its lists in `{ data }`, and zones come as `{ zones }`. */
 type List<Row> =
-  | readonly Row[]
-  | { readonly data: readonly Row[] }
-  | { readonly zones: readonly Row[] }
+  readonly Row[] | { readonly data: readonly Row[] } | { readonly zones: readonly Row[] }
 /** The paths that answer with a list. */
 export type ListPath = {
   [P in Path<'GET'>]: Answer<'GET', P> extends List<unknown> ? P : never
@@ -68,7 +66,7 @@ export async function readWholeList<P extends ListPath>(
   signal?: AbortSignal,
 ): Promise<RowOf<P>[]> {
   const all: RowOf<P>[] = []
-  for (let next: Read<P> | null = read; next !== null; ) {
+  for (let next: Read<P> | null = read; next !== null;) {
     const page: PageOf<P> = await callPage<P>(next, signal && { signal })
     const list = page.rows as List<RowOf<P>>
     all.push(...('data' in list ? list.data : 'zones' in list ? list.zones : list))

@@ -44,7 +44,7 @@ async function convert(data: string, run: Run): Promise<void> {
 async function waitUntilPruned(data: string, kept: number): Promise<void> {
   const deadlineMs = performance.now() + WAIT_MS_MAX
   let previous = ''
-  for (let quietMs = 0; quietMs < QUIET_MS; ) {
+  for (let quietMs = 0; quietMs < QUIET_MS;) {
     if (performance.now() > deadlineMs) throw new Error(`Pruning did not finish: ${previous}`)
     await sleep(POLL_MS)
     const { changeCount, appliedIndex } = stateOf(data)

@@ -72,7 +72,7 @@ function runDay(submit: Submit, commands: readonly Command[], morningMs: number)
     const release = { type: 'dhcp.end', id, expiresMs: expiresMs ?? 0, declined: false } as const
     submit(release, arrivalMs(at) + 4 * HOUR_MS)
   }
-  for (let hasMore = true; hasMore; ) {
+  for (let hasMore = true; hasMore;) {
     const result = submit({ type: 'expire', rowsMax: EXPIRY_BATCH }, morningMs + 16 * HOUR_MS)
     hasMore = result.type === 'slice' && result.more
   }

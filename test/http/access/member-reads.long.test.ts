@@ -131,7 +131,7 @@ t.test(
     const { holders: all } = (await read(admin, 'holders')) as Holders
     const expected = all.filter(row => !String(Reflect.get(row, 'vrf')).startsWith('other-'))
     const paged: Holders['holders'] = []
-    for (let after: string | null = ''; after !== null; ) {
+    for (let after: string | null = ''; after !== null;) {
       const page = (await read(token, `holders?limit=7${after && `&after=${after}`}`)) as Holders
       paged.push(...page.holders)
       after = page.next

@@ -25,7 +25,7 @@ async function start(t: Test) {
   const list = async (query: string, limit = 2): Promise<string[]> => {
     const ips: string[] = []
     let total: number | undefined
-    for (let path: string | undefined = `/api/v1/addresses?${query}&limit=${limit}`; path; ) {
+    for (let path: string | undefined = `/api/v1/addresses?${query}&limit=${limit}`; path;) {
       const { json, headers } = await harness.call('GET', path)
       if (json.reason === 'search-not-ready') continue
       if (json.error) throw new Error(`${path}: ${json.error}`)

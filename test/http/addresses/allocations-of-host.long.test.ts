@@ -7,7 +7,7 @@ const MAC = 'aa:bb:cc:00:00:01'
 /** The addresses of each page. */
 async function pagesOf(ask: Ask, query: string): Promise<string[][]> {
   const pages: string[][] = []
-  for (let path: string | undefined = `allocations?${query}`; path !== undefined; ) {
+  for (let path: string | undefined = `allocations?${query}`; path !== undefined;) {
     const { json, headers } = await ask(`GET ${path}`)
     pages.push(json.map((row: { ip: string }) => row.ip))
     path = /<(.+)>/.exec(String(headers.get('link')))?.[1]

@@ -124,7 +124,7 @@ t.test('pages show each holder that stays once, and only those of the scope', as
   for (const holder of ['a', 'b', 'c', 'é/😀'])
     for (const id of ['net-4', 'net-3']) await make('allocations', { network_id: id, holder })
   const seen: string[] = []
-  for (let after = ''; after !== null; ) {
+  for (let after = ''; after !== null;) {
     const { json } = await anna(`GET holders?limit=1&after=${after}`)
     seen.push(`${json.holders[0].name} ${json.holders[0].network_id}`)
     await anna('POST holders/release', { name: json.holders[0].name })

@@ -15,7 +15,7 @@ const WIDE = '10.in-addr.arpa'
 /** The names in all pages of a list. */
 async function namesOf(ask: Ask, path: string): Promise<string[]> {
   const names: string[] = []
-  for (let cursor: string | null = ''; cursor !== null; ) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const { json, headers } = await ask(`GET ${path}${cursor && `&cursor=${cursor}`}`)
     for (const { name } of json.zones ?? json) names.push(name)
     cursor = headers.get('ipam-next-cursor')

@@ -106,7 +106,7 @@ t.test('records and published names come in pages, and history words them', asyn
   await make(`${LAB}/records`, { name: '@', type: 'MX', data: '10 db' })
   const walk = async (path: string) => {
     const names: string[] = []
-    for (let next: string | undefined = `${path}?limit=1`; next !== undefined; ) {
+    for (let next: string | undefined = `${path}?limit=1`; next !== undefined;) {
       const { json, headers } = await admin(`GET ${next}`)
       names.push(`${json[0].name} ${json[0].data}`)
       next = /<(.*)>/.exec(headers.get('link') ?? '')?.[1]

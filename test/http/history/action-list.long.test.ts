@@ -119,7 +119,7 @@ t.test('paging lists each action once, also with filters and interleaved revisio
 
   const walk = async (query: string): Promise<string[]> => {
     const summaries: string[] = []
-    for (let before = ''; ; ) {
+    for (let before = ''; ;) {
       const page = await get('admin', `/actions?limit=1&${query}${before}`)
       summaries.push(...page.actions.map((row: Api.Action) => row.summary))
       if (page.next_before_revision === null) return summaries

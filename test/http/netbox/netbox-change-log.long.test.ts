@@ -162,7 +162,7 @@ t.test('pages neither repeat nor miss an entry while the log grows', async t => 
     const all = await summaries(netbox, filter)
     t.same(await summaries(netbox, `${filter}&offset=2&limit=3`), all.slice(2, 5))
     const walked = []
-    for (let query: string | undefined = `${filter}&limit=3`; query !== undefined; ) {
+    for (let query: string | undefined = `${filter}&limit=3`; query !== undefined;) {
       const page = await read(netbox, query)
       t.equal(page.count, all.length)
       walked.push(...page.results.map(summaryOf))

@@ -7,7 +7,7 @@ const PATH = '/api/virtualization/virtual-machines/'
 
 async function namesOf(ask: Ask, query = ''): Promise<string[]> {
   const names: string[] = []
-  for (let path: string | null = `${PATH}?${query}`; path !== null; ) {
+  for (let path: string | null = `${PATH}?${query}`; path !== null;) {
     const { json } = await ask(`GET ${path}`)
     names.push(...json.results.map(({ name }: { name: string }) => name))
     path = json.next?.slice(json.next.indexOf(PATH)) ?? null

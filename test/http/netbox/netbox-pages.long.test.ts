@@ -124,7 +124,7 @@ t.test('a client that deletes what it has read misses nothing', async t => {
     if (!list.startsWith(IPS)) await netbox.create(list, named)
     const all: Page = (await netbox.callNetBoxApi('GET', `${list}&limit=0`)).json
     const seen: Page['results'][number][] = []
-    for (let path: string | undefined = `${list}&limit=5`; path !== undefined; ) {
+    for (let path: string | undefined = `${list}&limit=5`; path !== undefined;) {
       // Like pynetbox, fetch the second page by offset. Then follow links, with a new user agent to show that links
       // need no position remembered by the server.
       const headers = seen.length > 5 ? { 'user-agent': `client ${seen.length}` } : {}

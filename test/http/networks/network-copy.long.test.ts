@@ -256,7 +256,7 @@ t.test(
     const key = { 'Idempotency-Key': 'once' }
     const { json: planned } = await anna(COPY, body, key)
     await anna(`POST imports/${planned.id}/apply`)
-    for (let [running] = gateway.store.reads.imports.running(1); running; ) {
+    for (let [running] = gateway.store.reads.imports.running(1); running;) {
       const { uid, part, step } = running
       gateway.apply({ type: 'import.advance', uid, part, step })
       running = gateway.store.reads.imports.running(1)[0]

@@ -78,7 +78,7 @@ async function walk(
   between?: (page: Json) => Promise<unknown>,
 ): Promise<Json[]> {
   const pages: Json[] = []
-  for (let next = withQuery(url, `limit=${limit}`); ; ) {
+  for (let next = withQuery(url, `limit=${limit}`); ;) {
     const { status, headers, json, text } = await get(next, caller)
     if (status !== 200 || pages.length > 200) throw new Error(`${next}: ${status} ${text}`)
     pages.push(json)

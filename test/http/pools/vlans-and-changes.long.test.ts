@@ -66,7 +66,7 @@ t.test('VLANs and networks are filtered, searched and paged', async t => {
     const namesOf = (json: Api.Vlans | Api.Network[]) =>
       Array.isArray(json) ? json.map(({ id }) => id) : vlansOf(json)
     const paged: string[] = []
-    for (let next: string | undefined = `/api/v1/${path}&limit=1`; next !== undefined; ) {
+    for (let next: string | undefined = `/api/v1/${path}&limit=1`; next !== undefined;) {
       const { json, headers } = await admin('GET', next)
       paged.push(...namesOf(json))
       next = /<(.*)>/.exec(headers.get('link') ?? '')?.[1]

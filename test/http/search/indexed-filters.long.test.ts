@@ -133,7 +133,7 @@ t.test('a firewall list includes what changes after the index has answered', asy
 /** The count and the ids of each page. */
 async function pagesOf(ask: Ask, first: string): Promise<number[][]> {
   const pages: number[][] = []
-  for (let path: string | undefined = first; path !== undefined; ) {
+  for (let path: string | undefined = first; path !== undefined;) {
     const { json, text } = await ask(`GET ${path}`)
     if (json.results === undefined) throw new Error(text)
     pages.push([json.count, ...json.results.map(({ id }: { id: number }) => id)])

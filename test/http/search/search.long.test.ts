@@ -132,7 +132,7 @@ t.test('a search counts its results, and its pages give each once', async t => {
     ['q=nobody', 0],
   ] as const) {
     const rows: string[] = []
-    for (let path: string | undefined = `/api/v1/search?${query}&limit=3`; path !== undefined; ) {
+    for (let path: string | undefined = `/api/v1/search?${query}&limit=3`; path !== undefined;) {
       const { json, headers }: Reply = await harness.call('GET', path)
       t.equal(headers.get('x-total-count'), String(total), path)
       rows.push(...json.map((row: object) => JSON.stringify(row)))

@@ -78,7 +78,7 @@ function stateOf(world: World, ledger = world.ledger): unknown {
 /** Runs the batches to their end. @returns the rows of each */
 function batchesOf(world: World, next: (rowsDone: number) => Command): number[] {
   const batches: number[] = []
-  for (let more = true; more; ) {
+  for (let more = true; more;) {
     const result = world.result(next(batches.reduce((sum, rows) => sum + rows, 0)))
     if (result.type !== 'slice') throw new Error(`a ${result.type} is no batch`)
     batches.push(result.rows)

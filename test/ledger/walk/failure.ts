@@ -27,7 +27,7 @@ export async function shrink(failure: Failure): Promise<Failure> {
     if (again !== null && kindOf(again) === kindOf(failure)) smallest = again
   }
   await attempt(failure.steps.filter((_, index) => failure.outcomes[index]?.ok !== false))
-  for (let before: Failure | null = null; before !== smallest; ) {
+  for (let before: Failure | null = null; before !== smallest;) {
     before = smallest
     for (let size = smallest.steps.length >> 1; size >= 1; size >>= 1)
       for (let from = smallest.steps.length - size; from >= 1; from -= size)

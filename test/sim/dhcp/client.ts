@@ -38,7 +38,7 @@ export class DhcpClient {
   async #use(first: Answer): Promise<void> {
     const { wire, watch, random, nowMs, trace } = this.dependencies
     const { mac } = this
-    for (let ack: Answer | null = first; ack?.type === 'ack'; ) {
+    for (let ack: Answer | null = first; ack?.type === 'ack';) {
       const { ip, server, leaseMs }: Answer = ack
       const endMs = nowMs() + leaseMs
       trace(`${mac} has ${ip} from node ${server}`)

@@ -113,7 +113,7 @@ t.test('a reserved CIDR is split around the addresses reserved in it, on any pag
   t.strictSame(describe(occupantsBetween(0n, 255n, 99)), all)
   for (let limit = 1; limit < 16; limit += 1) {
     const paged: string[] = []
-    for (let from = 0n; from < 256n; ) {
+    for (let from = 0n; from < 256n;) {
       const page = occupantsBetween(from, 255n, limit)
       paged.push(...describe(page))
       const end = page.at(-1)

@@ -52,7 +52,7 @@ async function openState(t: Test) {
       }
     }
     const rows = () => {
-      for (let reply = call(null); !reply.isCurrent || !reply.isTidy; ) reply = call(null)
+      for (let reply = call(null); !reply.isCurrent || !reply.isTidy;) reply = call(null)
       return indexRows(join(directory, name))
     }
     return { call, ask, rows }

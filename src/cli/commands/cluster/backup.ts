@@ -220,7 +220,7 @@ function sizeOf(response: Stream): number {
 }
 
 async function writeAll(file: FileHandle, bytes: Uint8Array): Promise<void> {
-  for (let offset = 0; offset < bytes.length; )
+  for (let offset = 0; offset < bytes.length;)
     offset += (await file.write(bytes, offset)).bytesWritten
 }
 

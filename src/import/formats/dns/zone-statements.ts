@@ -58,7 +58,7 @@ export function* statementsOf(text: string, origin: string | null): Generator<St
 
 function* linesOf(text: string): Generator<Line> {
   const lines = text.split('\n')
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const [row, line] = [at + 1, lines[at] as string]
     const words: string[] = []
     let open = 0

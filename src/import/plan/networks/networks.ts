@@ -197,7 +197,7 @@ export class NetworkPlanner {
     const around =
       (this.deleted.size === 0 ? known : null) ??
       this.state.holdingNetwork(vrf, { family, value: range.first })
-    for (let { first } = range; around !== null && first <= range.last; ) {
+    for (let { first } = range; around !== null && first <= range.last;) {
       const page = this.state.holders(around, { first, last: range.last }, pageSize)
       for (const holder of page) {
         const allocation = holder.kind === 'allocation' ? holder.allocation : null

@@ -61,7 +61,7 @@ export function* unreferencedOf(
 ): Generator<AddressRange> {
   if (version < REFERENCE_VERSION) return yield* from(bounds.first)
   const { addresses } = state.references
-  for (let first = bounds.first; ; ) {
+  for (let first = bounds.first; ;) {
     const found = addresses.firstUnreferenced(node.network, space, { first, last: bounds.last })
     if (found === null) return
     const [choosable] = from(found.first)

@@ -90,7 +90,7 @@ function firstSeenIn(
 
 /** In address order, without overlaps. */
 export function* usesIn(chooser: PlaceChooser, area: Area, range: AddressRange): Generator<Use> {
-  for (let first = range.first; first <= range.last; ) {
+  for (let first = range.first; first <= range.last;) {
     const use = firstUseIn(chooser, area, { first, last: range.last })
     if (use === null) return
     yield use

@@ -43,7 +43,7 @@ export class ContentsReader {
     const { size } = this.context
     if (size === null) return read(first, limit)
     const found = new Map<number, Row>()
-    for (let from: bigint | undefined = first; from !== undefined && found.size < limit; ) {
+    for (let from: bigint | undefined = first; from !== undefined && found.size < limit;) {
       const page = read(from, PAGE_ROWS)
       for (const row of page) {
         if (found.has(row.id) || found.size === limit) continue

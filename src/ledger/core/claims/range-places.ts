@@ -20,7 +20,7 @@ export function* freeInRange(
 ): Generator<AddressRange, void, void> {
   const wanted = intersectRanges(range, { first: from, last: range.last })
   if (wanted === null || from > range.last) return
-  for (let next = wanted.first; next <= range.last; ) {
+  for (let next = wanted.first; next <= range.last;) {
     const [free] = node.space.intervals(next, 1)
     const part = free && intersectRanges(free, range)
     if (!part) return

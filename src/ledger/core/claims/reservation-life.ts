@@ -182,7 +182,7 @@ function pendingExpiry({ status, expiresMs }: Reservation): number | null {
 function addressesIn({ rows }: CommandContext, networkId: number, cidr: Cidr): bigint[] {
   const { first, last } = networkRange(cidr)
   const addresses: bigint[] = []
-  for (let from = first; ; ) {
+  for (let from = first; ;) {
     const page = rows.reservationsIn(networkId, from, last, ADDRESSES_PER_PAGE)
     addresses.push(...page.filter(isSingleAddress).map(reservation => reservation.first))
     const lastRow = page.at(-1)

@@ -86,7 +86,7 @@ export function* without(
   passed: readonly AddressRange[],
   from: bigint,
 ): Generator<AddressRange> {
-  for (let [next, at] = [from, 0]; ; ) {
+  for (let [next, at] = [from, 0]; ;) {
     const [free] = freeFrom(next)
     if (free === undefined) return
     while ((passed[at]?.last ?? free.first) < free.first) at++

@@ -31,7 +31,7 @@ export function fieldsOfRules(rules: readonly DhcpRule<string>[]): CustomFields 
   }))
   const json = JSON.stringify(filled).replace(/[^ -~]|(?<= ) /g, escaped)
   const pieces: string[] = []
-  for (let from = 0; from < json.length; ) {
+  for (let from = 0; from < json.length;) {
     let to = Math.min(from + PIECE_MAX, json.length)
     while (to > from + 1 && (json[to - 1] === ' ' || json[to] === ' ')) to--
     pieces.push(json.slice(from, to))

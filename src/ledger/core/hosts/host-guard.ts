@@ -153,7 +153,7 @@ function originOf(
   changes: HostChanges,
   id: number,
 ): { readonly id: number; readonly before: Allocation | null } {
-  for (let originId = id; ; ) {
+  for (let originId = id; ;) {
     const trail = changes.allocations.get(originId)
     const before = trail?.before ?? null
     const fromId = trail?.writes[0]?.row.details?.movedFrom?.id ?? originId

@@ -72,7 +72,7 @@ export function indexRecord({ state }: CommandContext, { before, after }: Change
 export function indexZone({ state, rows }: CommandContext, change: Change): void {
   const { entityId, before, after } = change
   if (before === null || after === null || before.vrf_id === after.vrf_id) return
-  for (let afterId: number | undefined = 0; afterId !== undefined; ) {
+  for (let afterId: number | undefined = 0; afterId !== undefined;) {
     const page = rows.names.recordPage(entityId, { afterId, limit: BATCH_SIZE })
     for (const { data } of page.filter(({ type }) => isAddressType(type))) {
       state.references.count(Number(before.vrf_id), data, -1)

@@ -35,7 +35,7 @@ export class ReferencedAddresses {
   /** The runs of referenced addresses in the range, in address order. */
   *within(vrfId: number, family: Family, { first, last }: AddressRange): Generator<AddressRange> {
     const set = this.#byVrf[family].get(vrfId)
-    for (let next = first; set !== undefined && next <= last; ) {
+    for (let next = first; set !== undefined && next <= last;) {
       const gap = set.unreferenced.intervalFrom(next)
       if (gap === null || gap.first > last) return yield { first: next, last }
       if (gap.first > next) yield { first: next, last: gap.first - 1n }

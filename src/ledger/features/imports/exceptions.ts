@@ -6,9 +6,7 @@ import type { ImportCommand } from './steps.js'
 
 /** Why an undo left a row in place: it was refused, or the row's network or one of its subnets stays. */
 export type WhyKept =
-  | Refusal
-  | { readonly code: 'network-stays' }
-  | { readonly code: 'subnet-stays' }
+  Refusal | { readonly code: 'network-stays' } | { readonly code: 'subnet-stays' }
 /** `keepsReservations` marks one row in each network whose import reservations stay because of it. */
 export type KeptRow = readonly [row: number, why: WhyKept, keepsReservations?: true]
 export type RowWarning = readonly [row: number, warning: Warning]

@@ -166,7 +166,7 @@ function placeStretches(
   let plan: TargetPlan | undefined
   let usable: AddressRange = { first: 1n, last: 0n }
   for (const stretch of stretches)
-    for (let rest: ClaimStretch | null = stretch; rest !== null; ) {
+    for (let rest: ClaimStretch | null = stretch; rest !== null;) {
       const head: AddressRange = rest.count > 1 ? { first: rest.first, last: rest.first } : rest
       const isPreferred = areDisjoint || plan?.target.id === rest.networkId
       if (plan === undefined || !isPreferred || !rangeContains(usable, head)) {

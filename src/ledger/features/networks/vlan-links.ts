@@ -51,7 +51,7 @@ export function lowestFreeNumber(
   const { numbers, space, version } = context
   const isUsedBare = (vlanId: number) =>
     [...space.vlans.of(vlanId)].some(({ network }) => vlanOf(context, network.subnet) === null)
-  for (let { rangeStart } = pool; rangeStart <= pool.rangeEnd; ) {
+  for (let { rangeStart } = pool; rangeStart <= pool.rangeEnd;) {
     const number = numbers.lowestFree({ ...pool, rangeStart }, version)
     if (number === null || version < 10 || pool.kind !== 'vlan' || !isUsedBare(number))
       return number

@@ -9,7 +9,7 @@ export function freeNumbersOf(
   limit: number,
 ): readonly number[] {
   const free: number[] = []
-  for (let { rangeStart } = pool; free.length < limit && rangeStart <= pool.rangeEnd; ) {
+  for (let { rangeStart } = pool; free.length < limit && rangeStart <= pool.rangeEnd;) {
     const number = lowestFreeNumber(lookup, { ...pool, rangeStart })
     if (number === null) break
     free.push(number)

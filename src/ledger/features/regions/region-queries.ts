@@ -56,7 +56,7 @@ export function nextRegion(chooser: PlaceChooser, country: Country): Cidr | Refu
 function* freeRegionsOf(chooser: PlaceChooser, { xFirst, xLast }: Country): Generator<Cidr> {
   const { space } = chooser.state
   const { first, last } = rangeOfX(xFirst, xLast)
-  for (let from = first; from <= last; ) {
+  for (let from = first; from <= last;) {
     const cidr = lowestFreeRegion({ space, rows: chooser.rows }, { first: from, last })
     if (cidr === null) return
     const parent = space.locate(DEFAULT_VRF_ID, cidr).parent?.network ?? null

@@ -133,7 +133,7 @@ function checkHosts(
 /** A move gives a host a new allocation, but it stays the owner of its name and MACs. */
 function withFormerPlaces({ rows }: CommandContext, host: Allocation): Allocation[] {
   const places = [host]
-  for (let id = host.details?.movedFrom?.id; id !== undefined && places.length <= MOVES_MAX; ) {
+  for (let id = host.details?.movedFrom?.id; id !== undefined && places.length <= MOVES_MAX;) {
     const former = rows.allocation(id)
     if (former !== null) places.push(former)
     id = former?.details?.movedFrom?.id

@@ -84,7 +84,7 @@ function firstChangeSince(
     `${key} from ${since.revision} ${since.timeMs} to ${latest}`,
     () => {
       let first: Change | null = null
-      for (let revision = latest; revision >= since.revision || since.timeMs !== undefined; ) {
+      for (let revision = latest; revision >= since.revision || since.timeMs !== undefined;) {
         const change = firstChangesIn(context, revision).get(key)
         if (change === undefined)
           return revision < since.revision && first !== null ? first : UNKNOWN

@@ -8,7 +8,7 @@ const INTERVALS_PER_BATCH = 1024
 
 /** Every free interval, in address order. The space must not change during iteration. */
 export function* allIntervals(space: FreeSpace): Generator<AddressRange> {
-  for (let from = space.range.first; ; ) {
+  for (let from = space.range.first; ;) {
     const batch = space.intervals(from, INTERVALS_PER_BATCH)
     yield* batch
     const end = batch.at(-1)
@@ -22,7 +22,7 @@ export type FreePart = { readonly part: AddressRange; readonly around: AddressRa
 /** The free parts of the range in address order. `around` is the whole free interval, which may extend beyond it. */
 export function freeParts(space: FreeSpace, range: AddressRange): FreePart[] {
   const found: FreePart[] = []
-  for (let at = range.first; at <= range.last; ) {
+  for (let at = range.first; at <= range.last;) {
     const [next] = space.intervals(at, 1)
     const part = next === undefined ? null : overlap(next, range)
     if (part === null) break

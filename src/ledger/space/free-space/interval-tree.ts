@@ -63,7 +63,7 @@ export class IntervalTree {
     splitWords(at, key, 0, this.width)
     let nextNode: IntervalNode | null = null
     let nextSlot = 0
-    for (let node: IntervalNode | undefined = this.root; node !== undefined; ) {
+    for (let node: IntervalNode | undefined = this.root; node !== undefined;) {
       const slot = node.slotAtOrBefore(key)
       if (slot + 1 < node.count) {
         nextNode = node
@@ -196,7 +196,7 @@ function lowestBlockBelow(node: IntervalNode, sizeLog2: number): Interval | null
     return slot < 0 ? null : node.intervalAt(slot)
   }
   // Only the child that contains the key can come up empty, so at most two children are searched.
-  for (let slot = node.slotWithBlock(sizeLog2, Math.max(from, 0)); slot >= 0; ) {
+  for (let slot = node.slotWithBlock(sizeLog2, Math.max(from, 0)); slot >= 0;) {
     const found = lowestBlockBelow(children[slot] as IntervalNode, sizeLog2)
     if (found !== null) return found
     slot = node.slotWithBlock(sizeLog2, slot + 1)

@@ -200,7 +200,7 @@ export class LeastRecentlyReleased implements BlockChoice {
 
   /** The segments that overlap the range, unclipped. */
   *#segmentsOver({ first, last }: Interval): Generator<Segment> {
-    for (let at = first; at <= last; ) {
+    for (let at = first; at <= last;) {
       const segment = this.#ages.segmentAt(at)
       yield segment
       at = segment.last + 1n

@@ -94,7 +94,7 @@ export class ReleaseAges {
 
   #overlapping({ first, last }: Interval): Segment[] {
     const found: Segment[] = []
-    for (let at = first; at <= last; ) {
+    for (let at = first; at <= last;) {
       const segment = this.segmentAt(at)
       if (segment.age !== FRESH) found.push(segment)
       at = segment.last + 1n

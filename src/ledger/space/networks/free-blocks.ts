@@ -19,7 +19,7 @@ export function freeBlocksOf(node: NetworkNode, from: bigint, limit: number): Ci
 /** The largest aligned blocks that make up the addresses, none of them larger than a /`lengthMin`. */
 export function blocksOf(family: Family, { first, last }: AddressRange, lengthMin: number): Cidr[] {
   const blocks: Cidr[] = []
-  for (let from = first; from <= last; ) {
+  for (let from = first; from <= last;) {
     let prefixLength = addressBits(family)
     const fits = (length: number) => {
       const size = 1n << BigInt(hostBits(family, length))

@@ -96,7 +96,7 @@ export function namesIn(hex: string): string[] {
   const bytes = Buffer.from(hex, 'hex')
   const names: string[] = []
   const tails = new Map<number, string>()
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const starts: number[] = []
     for (; bytes[at] && Number(bytes[at]) < POINTER; at += 1 + Number(bytes[at])) starts.push(at)
     const isPointer = bytes[at++] !== 0

@@ -76,7 +76,7 @@ export class ChangeFeed {
   #readPage(position: ChangePosition): SizedChange[] {
     const rows: SizedChange[] = []
     let bytes = 0
-    for (let limit = FIRST_READ_ROWS; ; ) {
+    for (let limit = FIRST_READ_ROWS; ;) {
       const changes = this.store.reads.changesAfter(rows.at(-1)?.change ?? position, limit)
       for (const change of changes) {
         const row = { change, bytes: approximateBytes(change) }

@@ -28,7 +28,7 @@ export function* iterateChangesOf(
 ): Generator<Change> {
   const pageRows = Math.min(PAGE_ROWS, count + 1)
   // `n: -1` is the position just before the revision's first change.
-  for (let n = -1; ; ) {
+  for (let n = -1; ;) {
     const page = view.reads.changesAfter({ revision, n }, pageRows)
     yield* page.filter(row => row.revision === revision)
     const last = page.at(pageRows - 1)

@@ -95,12 +95,12 @@ function nextFreeBlock(
   others: readonly Cidr[],
 ): Cidr | null {
   if (parent.family !== family || parent.prefixLength >= prefixLength) return null
-  for (let from = parent.first; ; ) {
+  for (let from = parent.first; ;) {
     const blocks = reads.plan.nextFreeBlocks(parent.id, BLOCKS_PER_READ, from)
     for (const block of blocks) {
       from = networkRange(block).last + 1n
       if (block.prefixLength > prefixLength) continue
-      for (let { first } = block; first < from; ) {
+      for (let { first } = block; first < from;) {
         const candidate = { family, first, prefixLength }
         const obstacle = others.find(other => overlaps(other, candidate))
         if (obstacle === undefined) return candidate

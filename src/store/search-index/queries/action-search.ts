@@ -96,7 +96,7 @@ export class ActionSearch {
     tick: () => void,
   ): Generator<{ readonly action: number; readonly revision: number }> {
     const oldestMatches = new Map<number, number>()
-    for (let before = Number.MAX_SAFE_INTEGER; ; ) {
+    for (let before = Number.MAX_SAFE_INTEGER; ;) {
       tick()
       const newest = newestIn(search, { from: 0, before })
       if (newest === null) return
@@ -117,7 +117,7 @@ export class ActionSearch {
 
   /** Goes back from a revision while the history has only revisions of its action, and stays above `floor`. */
   #startOfRun(action: number, revision: number, floor: number): number {
-    for (let start = revision; ; ) {
+    for (let start = revision; ;) {
       const previous = revisionOf(this.#positionBefore.get(rangeOf(start).from) ?? 0)
       if (previous <= floor || this.#actionOf(previous) !== action) return start
       start = previous

@@ -78,7 +78,7 @@ export class HostSearchScope {
     const byRank = Uint16Array.from(this.#keys ?? [])
       .filter(key => this.#wanted[key] === 1)
       .sort((a, b) => this.#rankOfKey(a) - this.#rankOfKey(b) || a - b)
-    for (let from = 0; from < byRank.length; ) {
+    for (let from = 0; from < byRank.length;) {
       const rank = this.#rankOfKey(byRank[from] as number)
       let to = from + 1
       while (to < byRank.length && this.#rankOfKey(byRank[to] as number) === rank) to++
@@ -99,7 +99,7 @@ export class HostSearchScope {
   /** @param keys ascending */
   #rangesOf(keys: Uint16Array): IdRange[] {
     const ranges: IdRange[] = []
-    for (let index = 0; index < keys.length; ) {
+    for (let index = 0; index < keys.length;) {
       const begin = index
       while (
         keys[index + 1] === (keys[index] as number) + 1 &&

@@ -66,7 +66,7 @@ export class FreeSpaceModel {
 
   intervals(): Range[] {
     const found: Range[] = []
-    for (let from = this.#free.indexOf(true); from !== -1; ) {
+    for (let from = this.#free.indexOf(true); from !== -1;) {
       const taken = this.#free.indexOf(false, from)
       const end = taken === -1 ? this.#free.length : taken
       found.push({

@@ -152,7 +152,7 @@ const exportAddresses = defineRoute({
     const first = await withSignal(call, signal => pageAfter(null, signal))
     async function* chunks(signal: AbortSignal): AsyncGenerator<string, void, void> {
       yield BYTE_ORDER_MARK + csvText([columns])
-      for (let page = first; ; ) {
+      for (let page = first; ;) {
         const lines: string[] = []
         await visitInSlices(call.access, page.rows, row => {
           lines.push(listedCsvLine(presentListed(view.reads, row), columns))

@@ -133,7 +133,7 @@ const audit = defineRoute({
 
 async function latestRevisions(call: Call, search: ChangeQuery): Promise<RenderedChange[]> {
   const entries: RenderedChange[] = []
-  for (let query = search; ; ) {
+  for (let query = search; ;) {
     const page = await withSignal(call, signal => readRevisions(call.access, query, signal))
     const names = new Names(call.view.reads, page.revisions.flat())
     const headlines = page.revisions.map(changes => {

@@ -112,7 +112,7 @@ async function freeCountsByPage(call: Call, network: Network): Promise<number[]>
     () => 0,
   )
   await visitInSlices(call.access, freeRangesOf(call.view.reads, network), ({ first, last }) => {
-    for (let address = first; address <= last; ) {
+    for (let address = first; address <= last;) {
       const page = (address - network.first) / PAGE_ADDRESSES
       const pageEnd = network.first + (page + 1n) * PAGE_ADDRESSES - 1n
       const overlapEnd = pageEnd < last ? pageEnd : last

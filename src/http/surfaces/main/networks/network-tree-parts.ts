@@ -121,7 +121,7 @@ export function* partsOfTree(
 
 function* topLevels(reads: Reads, roots: readonly Network[], rowsMax: number): Generator<Network> {
   let room = rowsMax - roots.length
-  for (let level = roots; level.length > 0; ) {
+  for (let level = roots; level.length > 0;) {
     yield* level
     level = level.flatMap(network => {
       const children = room < 0 ? [] : childrenOf(reads, network, room + 1)
@@ -141,7 +141,7 @@ function* neighboursOf(reads: Reads, vrfs: readonly Vrf[], network: Network): Ge
   const path = [...ancestorsOf(reads, network)]
   let previous: Network | undefined
   let next = firstOfKind(subtreesOf(reads, childrenOf(reads, network)))
-  for (let current: Network | undefined = network; current && !(previous && next); ) {
+  for (let current: Network | undefined = network; current && !(previous && next);) {
     const parent = path.pop()
     const siblings = parent ? childrenOf(reads, parent) : rootsOf(reads, vrfs)
     const index = siblings.map(({ id }) => id).indexOf(current.id)

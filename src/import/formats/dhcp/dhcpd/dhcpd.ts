@@ -349,7 +349,7 @@ function readPrefixes({ row, words }: Statement, rows: RowEmitter): void {
   }
   rows.irrelevant(words.join(' '))
   const { last } = networkRange(high)
-  for (let first = low.value, size = 1n << 128n, prefixLength = 0; first <= last; ) {
+  for (let first = low.value, size = 1n << 128n, prefixLength = 0; first <= last;) {
     if (first % size !== 0n || first + size - 1n > last)
       [size, prefixLength] = [size / 2n, prefixLength + 1]
     else {

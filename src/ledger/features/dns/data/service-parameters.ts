@@ -113,7 +113,7 @@ export function dohPathOf(parameters: Bytes): Bytes | undefined {
 /** By the number of their key; null unless they are whole and in order. */
 function valuesOf(bytes: Bytes): Map<number, Bytes> | null {
   const found = new Map<number, Bytes>()
-  for (let at = 0, last = -1; at < bytes.length; ) {
+  for (let at = 0, last = -1; at < bytes.length;) {
     const key = numberOfBytes(bytes.slice(at, at + 2))
     const end = at + 4 + numberOfBytes(bytes.slice(at + 2, at + 4))
     if (!(key > last && end <= bytes.length)) return null

@@ -35,7 +35,7 @@ export async function shrink(failure: Failure): Promise<Failure> {
   const { rule } = failure.fault
   let best = withoutLaterActions(failure)
   let plays = 0
-  for (let isShrinking = true; isShrinking; ) {
+  for (let isShrinking = true; isShrinking;) {
     const atStart = best
     for (const simplify of simplificationsOf(() => best.scenario)) {
       const candidate = simplify(best.scenario)
