@@ -46,7 +46,14 @@ export class Connections {
     return false
   }
 
-  /** Ends the connections that have sent nothing in time. Node counts them as busy, so it would not close them. */
+  /** Whether any connection has sent nothing yet. */
+  hasUnused(): boolean {
+    for (const sockets of [this.#accepted, this.#secured])
+      for (const socket of sockets.keys()) if (socket.bytesRead === 0) return true
+    return false
+  }
+
+  /** Ends the connections that have sent nothing in time. */
   destroyUnused(): void {
     const openedByMs = this.clock.monotonicMs() - FIRST_REQUEST_GRACE_MS
     for (const sockets of [this.#accepted, this.#secured])

@@ -28,7 +28,7 @@ export function createDispatcher(app: App, surfaces: Surfaces): Handler {
     prepare?.(call)
     app.cors?.addHeadersTo(call)
     const { headersMax } = app.options
-    // rawHeaders has two items per header. Node silently drops excess headers, and one of them could be If-Match.
+    // rawHeaders has two items per header.
     if (request.rawHeaders.length > 2 * headersMax) {
       sendFailure(call, tooManyHeaders(headersMax))
       return

@@ -17,6 +17,7 @@ import { type ApiServer, createUpgrader, isWebSocketUpgrade } from './upgrade.js
 
 /** How often to check for slow connections. */
 const CONNECTION_CHECK_MS = 1000
+const HEADERS_PARSED_FACTOR = 10
 /** During shutdown: how often to close connections that have become idle. */
 const SWEEP_MS = 50
 
@@ -120,9 +121,9 @@ export class Listener {
     const server = tls === null ? createServer(http) : this.#createTlsServer(http, tls)
     server.timeout = options.socketIdleTimeoutMs
     server.maxConnections = options.connectionsMax
-    // Allow one header more than the limit, so that the dispatcher can detect an excess and refuse the request. Node
-    // drops all headers beyond this count.
-    server.maxHeadersCount = options.headersMax + 1
+    // Node refuses a request with more headers than this before the dispatcher sees it. The margin lets the dispatcher
+    // refuse a smaller excess itself, with the limit in its answer and in the error format of the API.
+    server.maxHeadersCount = options.headersMax * HEADERS_PARSED_FACTOR
     const handle: Handler = (request, response, prepare) => {
       if (response.socket === null) closeWithConnection(response, request.socket)
       if (this.#joiningName?.forbids(request))
@@ -174,8 +175,9 @@ export class Listener {
     const sweep = () => {
       if (isStopped) return
       this.#connections.destroyUnused()
-      // Node treats a connection as idle once its response has ended, even if some of it is still unsent.
-      if (!this.#connections.isSending())
+      // Node treats a connection as idle before its first request, and once its response has ended, even if some of
+      // the response is still unsent.
+      if (!this.#connections.hasUnused() && !this.#connections.isSending())
         for (const server of this.#servers) server.closeIdleConnections()
       cancel = this.dependencies.clock.after(SWEEP_MS, () => setImmediate(sweep))
     }
