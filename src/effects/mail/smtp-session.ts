@@ -39,6 +39,9 @@ const IMPLICIT_TLS_PORT = 465
 /** How long one address of the server is tried before the next. */
 const ADDRESS_ATTEMPT_MS = 3_000
 
+/** A part before the `@` that is already in quotes, or is valid without them (RFC 5322, 3.4.1). */
+const VALID_LOCAL_PART = /^(".*"|[^"(),.:;<>[\\\]]+(\.[^"(),.:;<>[\\\]]+)*)$/
+
 type Done = (error?: SmtpError | null) => void
 
 export class SmtpSession {
@@ -97,8 +100,8 @@ export class SmtpSession {
     const message = new Composer({
       ...otherFields,
       // Objects, so that an address is not parsed as a list.
-      from: { name: '', address: from },
-      to: { name: '', address: to },
+      from: { name: '', address: withQuotedLocalPart(from) },
+      to: { name: '', address: withQuotedLocalPart(to) },
       date: new Date(dateMs),
     }).compile()
     const content = Readable.from([await message.build()])
@@ -204,6 +207,13 @@ export class SmtpSession {
       ? Object.assign(new Error(error.message), { code: 'EENVELOPE', response: lastReply })
       : error
   }
+}
+
+/** The settings accept an address such as `a,b@example.com`, which nodemailer refuses without quotes. */
+function withQuotedLocalPart(address: string): string {
+  return address.replace(/^.*(?=@)/, local =>
+    VALID_LOCAL_PART.test(local) ? local : `"${local.replace(/["\\]/g, '\\$&')}"`,
+  )
 }
 
 function noAnswer(waitedMs: number): SmtpError {
