@@ -66,11 +66,19 @@ export function decode(bytes: Uint8Array, requested: Encoding | null = null): Te
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   const { encoding, guessed } =
     requested === null ? detect(buffer) : { encoding: requested, guessed: false }
-  const decoded = decoder().decode(buffer, encoding)
+  const decoded = decodeAs(encoding, buffer)
   const start = decoded.slice(0, 4096)
   if (start.split('\0').length - 1 > start.length * NUL_FRACTION_MAX)
     throw new FileRefused('file-unknown', NOT_TEXT)
   return { text: tidy(decoded), encoding, guessed }
+}
+
+function decodeAs(encoding: Encoding, bytes: Buffer): string {
+  // A program that takes UTF-16 for ASCII may have appended a line feed of one byte.
+  const whole = encoding.startsWith('utf-16') ? bytes.subarray(0, toEven(bytes.length)) : bytes
+  const text = decoder().decode(whole, encoding)
+  // Bytes that a code page lacks become control characters, which would be dropped and so hide a wrong encoding.
+  return encoding.startsWith('windows-') ? text.replace(/[\x80-\x9f]/g, '\ufffd') : text
 }
 
 /** Strips ANSI colours and Markdown code fences from pasted tables, preserving line numbers. */

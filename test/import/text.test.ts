@@ -56,3 +56,12 @@ t.test('Windows-1250 is read only on request', async t => {
   t.match(decode(bytes), { encoding: 'windows-1252', guessed: true })
   t.same(decode(bytes, 'windows-1250'), { text, encoding: 'windows-1250', guessed: false })
 })
+
+t.test('a byte that the code page lacks stays visible', async t => {
+  t.equal(decode(Buffer.from('M\x81ller \x80', 'latin1'), 'windows-1252').text, 'M\ufffdller €')
+})
+
+t.test('a single byte after UTF-16 text is ignored', async t => {
+  const bytes = Buffer.concat([Buffer.from('\ufeff10.0.0.1\r\n', 'utf16le'), Buffer.from('\n')])
+  t.equal(decode(bytes).text, '10.0.0.1\n')
+})
