@@ -1,4 +1,4 @@
-// A cheap Prometheus histogram that registers with prom-client. prom-client's own looks up labels on every observation,
+// A cheap histogram for the registry of @prometheus-io/client. The library's own looks up labels on every observation,
 // which costs more than routing the request.
 
 type Labels = Readonly<Record<string, string>>
@@ -82,7 +82,7 @@ export class FastHistogram {
     return tally
   }
 
-  /** Called by prom-client's registry to collect the metric. */
+  /** Called by the registry to collect the metric. */
   async get() {
     const { name, help, type, aggregator } = this
     const values = this.#tallies.flatMap(tally => tally.samples(name))

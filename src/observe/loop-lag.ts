@@ -1,5 +1,5 @@
-// The statistics of event loop lag, under prom-client's names. prom-client would wake an idle process 100 times a second
-// to sample it; here the samples come from a timer that runs anyway.
+// The statistics of event loop lag, under the Prometheus client's names. The client would wake an idle process 100 times
+// a second to sample it; here the samples come from a timer that runs anyway.
 import { createHistogram, type Histogram } from 'node:perf_hooks'
 import { Gauge, type Registry } from '@prometheus-io/client'
 
@@ -15,7 +15,7 @@ const STATISTICS: readonly (readonly [string, string, (lag: Histogram) => number
   ['p99', 'The 99th percentile', lag => lag.percentile(99)],
 ]
 
-/** Replaces prom-client's gauges. Returns a function that records how late a timer fired. */
+/** Replaces the client's gauges. Returns a function that records how late a timer fired. */
 export function addLoopLag(registry: Registry): (seconds: number) => void {
   const samples = createHistogram()
   // A scrape collects in the order of registration, so the first gauge can set them all.

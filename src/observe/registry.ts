@@ -1,4 +1,4 @@
-// The process's prom-client registry. It starts with Node's default metrics, and each module adds its own.
+// The process's Prometheus registry. It starts with Node's default metrics, and each module adds its own.
 import {
   Counter,
   collectDefaultMetrics,
@@ -16,12 +16,21 @@ export const secondsBuckets = [
   2.5, 10,
 ]
 
-/** prom-client's sampling of event loop lag cannot be turned off, only slowed. `addLoopLag` takes its place. */
+/**
+ * The library's sampling of the event loop would keep waking an idle process. It cannot be turned off, only slowed.
+ * `addLoopLag` takes its place.
+ */
 const UNUSED_SAMPLING_MS = 86_400_000
 
 export function createRegistry(): SlicedRegistry {
   const registry = new SlicedRegistry()
-  collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: UNUSED_SAMPLING_MS })
+  collectDefaultMetrics({
+    register: registry,
+    eventLoopMonitoringPrecision: UNUSED_SAMPLING_MS,
+    eventLoopUtilizationTimeout: UNUSED_SAMPLING_MS,
+  })
+  for (const kind of ['summary', 'histogram'])
+    registry.removeSingleMetric(`nodejs_eventloop_utilization_${kind}`)
   const name = 'ipam_log_lines_dropped_total'
   const help = 'Lines that could not be written to standard error or standard output'
   addLabelledCounter(registry, { name, help, labels: ['stream'] }, () => [

@@ -1,4 +1,5 @@
-// prom-client collects and prints all metrics in one piece, which blocks the event loop if there are very many series.
+// The Prometheus client collects and prints all metrics in one piece, which blocks the event loop if there are very many
+// series.
 import { Registry } from '@prometheus-io/client'
 
 type SlicedGauge = {

@@ -1,4 +1,4 @@
-// `FastHistogram`, a cheaper histogram, must produce the same /metrics output as prom-client's Histogram.
+// `FastHistogram`, a cheaper histogram, must produce the same /metrics output as the library's Histogram.
 
 import { Histogram, type Metric, Registry } from '@prometheus-io/client'
 import * as fc from 'fast-check'
@@ -6,7 +6,7 @@ import { FastHistogram } from '../../src/lib/index.js'
 import { runs } from '../support/depth.js'
 import { t } from '../support/tap.js'
 
-t.test('its output equals prom-client’s for any observations', async t => {
+t.test('its output equals the library’s for any observations', async t => {
   const value = fc.double({ min: 0, max: 20, noNaN: true })
   const label = fc.constantFrom('a', 'b')
   await fc.assert(

@@ -45,3 +45,13 @@ t.test('a blocked loop shows in the next scrape, and not in the one after', asyn
   t.match(await scrapeMs(), { max: 0, p99: 0 })
   t.match(await registry.metrics(), /^nodejs_eventloop_lag_seconds \d/m)
 })
+
+t.test(
+  'the registry starts no frequent timer, and omits the metrics that would need one',
+  async t => {
+    const intervals = t.capture(globalThis, 'setInterval', setInterval)
+    const registry = createRegistry()
+    for (const { args } of intervals()) t.ok(Number(args[1]) >= 3_600_000, `every ${args[1]} ms`)
+    t.notMatch(await registry.metrics(), 'nodejs_eventloop_utilization')
+  },
+)
