@@ -3,12 +3,12 @@ import { type ResourceLimits, Worker } from 'node:worker_threads'
 
 /** Inheriting the process's preloads (test loaders, agents) would add a second to the worker's startup. */
 const NOTHING_INHERITED = { execArgv: [], env: {} }
-/** Node 24 would allow up to 192 MB. Objects that do not fit move to the old generation, so this cannot end a worker. */
+/** Node would allow up to 96 MB. Objects that do not fit move to the old generation, so this cannot end a worker. */
 const YOUNG_GENERATION_MB = 24
 
 /**
- * Built code runs the entry file directly. Tests run the sources, and Node 20 does not pass the TypeScript loader to a
- * worker's entry, so a small script registers it first.
+ * Built code runs the entry file directly. Tests run the sources, and a worker does not inherit their TypeScript
+ * loader, so a small script registers it first.
  * @param entry the built file's URL: `…/x.js`
  */
 export function startWorker(entry: URL, workerData: unknown, limits: ResourceLimits = {}): Worker {

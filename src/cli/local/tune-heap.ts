@@ -11,7 +11,7 @@ const LOOK_EVERY_MS = 2000
 const BUSY_SHARE = 0.2
 /** A full collection starts when the heap has grown by half. V8 would let it grow to four times the live data. */
 const BUSY_FLAGS = '--heap-growing-percent=50 --no-parallel-scavenge'
-/** Node 20's limit. On a large machine Node 24 goes on to 64 MB, which takes 100 MB more memory and gains no speed. */
+/** On a large machine V8 goes on to 32 MB, which takes more memory and gains no speed. */
 const SEMI_SPACE_MB_MAX = 16
 const DEFAULT_GROWTH_FACTOR = 2
 /** Flags hold for all threads. A worker that starts now cannot grow either, so it begins with enough. */
