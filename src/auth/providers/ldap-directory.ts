@@ -155,7 +155,7 @@ export class LdapDirectory {
     const host = hostname.replace(/^\[|\]$/g, '')
     const tls = { host, ...(isIP(host) === 0 && { servername: host }), ...(ca !== null && { ca }) }
     let socket = null as Socket | null
-    // The library would replace a lost connection by itself, without StartTLS, and send the password over that.
+    // The library would replace a lost connection by itself, with a socket that this method would not close.
     const once = (open: (port: number) => Socket) => (port: number) => {
       if (socket !== null) throw new Error('the connection was lost')
       socket = open(port)
