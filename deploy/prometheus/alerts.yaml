@@ -262,5 +262,24 @@ groups:
         for: 1h
         labels: { severity: ticket }
         annotations:
-          summary: "The DNS server {{ $labels.server }} has other records for names that ipam publishes"
+          summary: "Some names that ipam publishes cannot be pushed to the DNS server {{ $labels.server }}"
+          runbook: docs/operate/troubleshooting.md#names-do-not-reach-another-dns-server
+      # Windows machines register their own names, so unowned sets count only if owned ones have gone at the same time.
+      - alert: IpamDnsPushLostRecords
+        expr: >-
+          ipam_dns_push_unowned_sets > min_over_time(ipam_dns_push_unowned_sets[1d])
+          and ipam_dns_push_owned_sets < 0.5 * max_over_time(ipam_dns_push_owned_sets[1d])
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The push to {{ $labels.server }} no longer owns its records, so they will not follow their hosts"
+          runbook: docs/operate/troubleshooting.md#names-do-not-reach-another-dns-server
+      - alert: IpamDnsPushRunsTwice
+        expr: >-
+          count by (server, zone) (ipam_dns_push_zone_info
+          and ignoring (zone) (time() - ipam_dns_push_last_success_timestamp_seconds < 600)) > 1
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "Several services push {{ $labels.zone }} to {{ $labels.server }}, and each owns only some of the records"
           runbook: docs/operate/troubleshooting.md#names-do-not-reach-another-dns-server

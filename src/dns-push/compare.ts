@@ -25,6 +25,10 @@ export type OwnedSet = WantedSet & {
   readonly sentMs: number
   /** The values of an update whose outcome is unknown. */
   readonly intended?: readonly string[]
+  /** The server's zone that has the set. */
+  readonly serverZone?: string
+  /** When the command added the set, unless that was a part of its first push or the set was adopted. */
+  readonly addedMs?: number
 }
 
 /** A set that the server has. */
@@ -106,7 +110,7 @@ function compareSet(type: RecordType, facts: Facts, rules: Rules): Step {
   // Someone has added to our set. The entry stays, so that we manage the set again once the addition is gone.
   const owned = entry?.values.some(value => answer.values.includes(value)) ? settled(entry) : null
   if (isAsWanted) {
-    const reason = 'this command did not write it; --adopt takes it over'
+    const reason = 'the host itself or another push wrote it; --adopt takes it over'
     return { type, row: rowOf('unowned', wanted, reason), owned }
   }
   const set = wanted ?? owned

@@ -2,6 +2,7 @@
 import { open } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { PushError } from './errors.js'
+import { unusableKeyFile } from './key-file.js'
 import { type Launch, runProgram } from './programs.js'
 
 export type Credentials = {
@@ -18,15 +19,11 @@ export async function keyCredentials(
   launch: Launch,
   signal: AbortSignal,
 ): Promise<Credentials> {
-  await requireReadable(keyFile, 'key file')
   const args = ['-k', resolve(keyFile)]
   // If nsupdate cannot use the key, it only complains, and then sends its updates unsigned.
   const { isSuccess, err } = await runProgram('nsupdate', args, launch, signal)
   // The complaint is not shown, because it may quote the secret.
-  if (/could not (read|create) key/.test(err))
-    throw new PushError(
-      `nsupdate cannot use the key file ${keyFile}. It must hold one key statement, as tsig-keygen prints it`,
-    )
+  if (/could not (read|create) key/.test(err)) throw unusableKeyFile(keyFile)
   if (!isSuccess)
     throw new PushError(`nsupdate fails at its start; run nsupdate -k ${keyFile} to see why`)
   return { args, launch }

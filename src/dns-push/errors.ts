@@ -14,3 +14,13 @@ export class ServerUnreachableError extends Error {
 export class NameError extends Error {
   override readonly name = 'NameError'
 }
+
+/** A `NameError` whose cause lies in the name itself, so it says nothing about the other names of the zone. */
+export class InvalidNameError extends NameError {}
+
+/** The server has delegated the name, or a name above it, to other servers. */
+export class ReferralError extends NameError {
+  constructor(readonly delegated: string) {
+    super(`the server refers to other servers for ${delegated}`)
+  }
+}

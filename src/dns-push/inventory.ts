@@ -8,7 +8,7 @@ import {
   type WantedSet,
   type WantedSnapshot,
 } from './record-set.js'
-import { RemovalGuard } from './removal-guard.js'
+import { RemovalGuard, WINDOW_MS } from './removal-guard.js'
 
 export class Inventory {
   readonly #state: PushState
@@ -22,15 +22,36 @@ export class Inventory {
   readonly #unwanted = new Set<string>()
   /** The removals that --force has approved. */
   readonly #forced = new Set<string>()
+  /** The part of `#owned` that was added within the guard's window, oldest first, with the time of each. */
+  readonly #recent = new Map<string, number>()
+  readonly #recentUnwanted = new Set<string>()
+  /** The names of the first push into an empty state. The guard protects them at once. */
+  readonly #firstNames: ReadonlySet<string>
+  readonly #carryOver: string | null
 
-  /** @throws PushError */
-  constructor(state: PushState, first: WantedSnapshot, force: boolean) {
+  /** @param carryOver the cluster to which the state may pass @throws PushError */
+  constructor(
+    state: PushState,
+    first: WantedSnapshot,
+    force: boolean,
+    carryOver: string | null = null,
+  ) {
     this.#state = state
+    this.#carryOver = carryOver
     this.#zones = new Set(first.zones)
     this.#holdKey = [...this.#zones].sort().join(' ')
     this.#guard = new RemovalGuard(force ? null : (state.holds.get(this.#holdKey) ?? null))
     if (force) for (const key of state.sets.keys()) this.#forced.add(key)
+    const added = [...state.sets].filter(([, set]) => isRecent(set.addedMs))
+    added.sort(([, one], [, other]) => (one.addedMs ?? 0) - (other.addedMs ?? 0))
+    for (const [key, { addedMs = 0 }] of added) this.#recent.set(key, addedMs)
     this.replace(first)
+    const firstSets = this.ownedCount === 0 ? [...first.sets.values()] : []
+    this.#firstNames = new Set(firstSets.map(set => set.name))
+  }
+
+  get zones(): ReadonlySet<string> {
+    return this.#zones
   }
 
   get ownedCount(): number {
@@ -47,7 +68,7 @@ export class Inventory {
 
   /** @throws PushError */
   replace({ clusterId, sets }: WantedSnapshot): void {
-    this.#state.requireCluster(clusterId)
+    this.#state.requireCluster(clusterId, this.#carryOver)
     this.#wanted = new Map(sets)
     this.#recount([...this.#state.sets.keys(), ...this.#forced])
   }
@@ -68,6 +89,10 @@ export class Inventory {
   /** Must be called after the name's entries in the state have changed. */
   recountName(name: string): void {
     this.#recount(RECORD_TYPES.map(type => keyOf({ name, type })))
+  }
+
+  isInFirstPush(name: string): boolean {
+    return this.#firstNames.has(name)
   }
 
   mayRemove(set: OwnedSet): boolean {
@@ -110,16 +135,35 @@ export class Inventory {
 
   #recount(keys: Iterable<string>): void {
     for (const key of keys) {
-      const isOwned = this.#entryOf(key) !== undefined
+      const entry = this.#entryOf(key)
+      const isOwned = entry !== undefined
       const isUnwanted = isOwned && !this.#wanted.has(key)
       if (!isUnwanted) this.#forced.delete(key)
       const isForced = this.#forced.has(key)
       setMembership(this.#owned, key, isOwned && !isForced)
       setMembership(this.#unwanted, key, isUnwanted && !isForced)
+      const addedMs = isForced ? undefined : entry?.addedMs
+      if (isRecent(addedMs)) this.#recent.set(key, addedMs)
+      else this.#recent.delete(key)
+      setMembership(this.#recentUnwanted, key, isUnwanted && this.#recent.has(key))
     }
-    this.#guard.judge(this.#owned.size, this.#unwanted.size, performance.now())
+    for (const [key, addedMs] of this.#recent) {
+      if (isRecent(addedMs)) break
+      this.#recent.delete(key)
+      this.#recentUnwanted.delete(key)
+    }
+    this.#guard.judge(
+      { owned: this.#owned.size, unwanted: this.#unwanted.size },
+      { owned: this.#recent.size, unwanted: this.#recentUnwanted.size },
+      performance.now(),
+    )
     this.#state.putHold(this.#holdKey, this.#guard.heldPeak)
   }
+}
+
+/** A time in the future means that the clock was wrong, and must not keep a set from being protected. */
+function isRecent(addedMs: number | undefined): addedMs is number {
+  return addedMs !== undefined && Math.abs(Date.now() - addedMs) < WINDOW_MS
 }
 
 function isOutdated(entry: OwnedSet | undefined, set: WantedSet, nowMs: number): boolean {

@@ -75,12 +75,13 @@ function isLine(line: Fields): line is Line {
   return typeof line.hold === 'string' && (line.peak === null || Number.isInteger(line.peak))
 }
 
-function isOwnedSet({ name, type, zone, ttl, sentMs, values, intended = [] }: Fields): boolean {
+function isOwnedSet(set: Fields): boolean {
+  const { name, type, zone, ttl, sentMs, values, intended = [], serverZone = '', addedMs = 0 } = set
   const areTexts = (list: unknown): boolean =>
     Array.isArray(list) && list.every(item => typeof item === 'string')
   return (
     RECORD_TYPES.some(known => known === type) &&
-    [[name, zone], values, intended].every(areTexts) &&
-    [ttl, sentMs].every(Number.isInteger)
+    [[name, zone, serverZone], values, intended].every(areTexts) &&
+    [ttl, sentMs, addedMs].every(Number.isInteger)
   )
 }

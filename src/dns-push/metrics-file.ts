@@ -7,18 +7,23 @@ export type Figures = {
   readonly conflicts: number
   readonly pending: number
   readonly owned: number
+  readonly unowned: number
+  readonly zones: ReadonlySet<string>
 }
 type Values = Figures & { readonly successSeconds: number }
 
-export const PUSH_GAUGES: readonly (readonly [keyof Values, string, string])[] = [
+export const ZONE_GAUGE = 'ipam_dns_push_zone_info'
+const ZONE_HELP = 'Always 1, for each zone that the command pushes.'
+export const PUSH_GAUGES: readonly (readonly [Exclude<keyof Values, 'zones'>, string, string])[] = [
   [
     'successSeconds',
     'ipam_dns_push_last_success_timestamp_seconds',
     'When the server was last up to date, apart from conflicts. 0 means never.',
   ],
-  ['conflicts', 'ipam_dns_push_conflicts', 'Record sets that conflict with those of others.'],
+  ['conflicts', 'ipam_dns_push_conflicts', 'Record sets that have a problem of their own name.'],
   ['pending', 'ipam_dns_push_pending_sets', 'Record sets that are refused, held back or queued.'],
   ['owned', 'ipam_dns_push_owned_sets', 'Record sets that the command has written or adopted.'],
+  ['unowned', 'ipam_dns_push_unowned_sets', 'Record sets that equal ours, but that others wrote.'],
 ]
 
 /** While nothing else changes, the time of the last success is written this often. */
@@ -38,7 +43,8 @@ export class MetricsFile {
       field,
       Number(new RegExp(`^${name}\\S* (\\d+)$`, 'm').exec(text)?.[1] ?? 0),
     ])
-    const file = new MetricsFile(path, server, Object.fromEntries(earlier))
+    const values = { ...Object.fromEntries(earlier), zones: new Set() }
+    const file = new MetricsFile(path, server, values)
     if (text === '') file.#write(file.values)
     return file
   }
@@ -55,10 +61,16 @@ export class MetricsFile {
   }
 
   #write(values: Values): void {
-    const text = PUSH_GAUGES.map(
-      ([field, name, help]) =>
-        `# HELP ${name} ${help}\n# TYPE ${name} gauge\n${name}{server="${this.server}"} ${values[field]}\n`,
-    ).join('')
+    const server = `server="${this.server}"`
+    const headOf = (name: string, help: string): string =>
+      `# HELP ${name} ${help}\n# TYPE ${name} gauge\n`
+    const text = [
+      ...PUSH_GAUGES.map(
+        ([field, name, help]) => `${headOf(name, help)}${name}{${server}} ${values[field]}\n`,
+      ),
+      headOf(ZONE_GAUGE, ZONE_HELP),
+      ...Array.from(values.zones, zone => `${ZONE_GAUGE}{${server},zone="${zone}"} 1\n`),
+    ].join('')
     try {
       // node_exporter runs as another user.
       replaceFile(this.path, text, { mode: 0o644, fsync: false })

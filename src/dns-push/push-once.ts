@@ -19,7 +19,7 @@ export function pushOnce(options: PushOptions): Promise<Outcome> {
     const advice = 'Review the removals with --dry-run, and add --force if they are intended'
     const stopped =
       hold === null ? null : new PushError(`${hold}, so nothing was changed. ${advice}`)
-    if (stopped !== null && options.identity !== null) throw stopped
+    if (stopped !== null && !options.isDryRun) throw stopped
     pusher.start(options.adopt)
     const interruption = await orAborted(pusher.atRest(), options.signal).catch(async reason => {
       await pusher.stop()

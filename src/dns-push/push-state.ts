@@ -12,6 +12,7 @@ import {
   type Line,
   parseJournal,
 } from './journal-format.js'
+import { parentOf } from './server-records.js'
 
 const JOURNAL = 'journal.jsonl'
 /** The journal is compacted when its appended lines outnumber its sets by this many, so the cost per change is constant. */
@@ -27,6 +28,9 @@ export class PushState {
   /** null if the next write must replace the file. */
   #file: FileHandle | null = null
   #appendedCount = 0
+  #isHeaderOutdated = false
+  /** By the server's zones, how many of the sets each has. */
+  readonly #zoneSizes = new Map<string, number>()
   #unwritten: Line[] = []
   #writing: Promise<void> = Promise.resolve()
 
@@ -34,6 +38,7 @@ export class PushState {
     this.#directory = directory
     this.#contents = contents
     this.#lock = lock
+    for (const set of contents.sets.values()) this.#countZone(set, 1)
   }
 
   /** Creates the directory if necessary, and locks it. @throws PushError */
@@ -60,18 +65,41 @@ export class PushState {
     return this.#contents.holds
   }
 
-  /** Another cluster would publish other names, and all of ours would be removed. @throws PushError */
-  requireCluster(cluster: string): void {
-    this.#contents.cluster ??= cluster
-    if (this.#contents.cluster !== cluster)
+  /**
+   * Another cluster would publish other names, and all of ours would be removed. A restored cluster is another one too,
+   * and the hosts that its backup lacks may still be running, so a person must decide when their names go.
+   * @param confirmed the cluster that the user has named with --carry-over
+   * @throws PushError
+   */
+  requireCluster(cluster: string, confirmed: string | null = null): void {
+    const known = this.#contents.cluster ?? cluster
+    if (known !== cluster && confirmed !== cluster)
       throw new PushError(
-        `the state in ${this.#directory} belongs to the ipam cluster ${this.#contents.cluster}, not to ${cluster}. If the cluster was replaced, use a new --state directory and --adopt`,
+        `the state in ${this.#directory} belongs to the ipam cluster ${known}, not to ${cluster}. If the cluster was restored from a backup, record the hosts that it lacks, and then run the command once with --carry-over ${cluster}; add --dry-run to see which records that removes. An unrelated cluster needs its own --state directory`,
       )
+    this.#contents.cluster = cluster
+    this.#isHeaderOutdated ||= known !== cluster && this.#lock !== null
+  }
+
+  /** The most specific zone of the server that covers the name and has some of the sets. */
+  serverZoneOf(name: string): string | null {
+    for (let zone = name; zone !== ''; zone = parentOf(zone))
+      if (this.#zoneSizes.has(zone)) return zone
+    return null
+  }
+
+  /** For a zone that the server has lost for good. Its sets stay ours if the zone above it has them. */
+  forgetServerZone(zone: string): void {
+    for (const [key, { serverZone, ...set }] of this.sets)
+      if (serverZone === zone) this.put(key, set)
   }
 
   /** The change is durable after the next `flush`. */
   put(key: string, set: OwnedSet | null): void {
-    if (isDeepStrictEqual(this.sets.get(key) ?? null, set)) return
+    const former = this.sets.get(key) ?? null
+    if (isDeepStrictEqual(former, set)) return
+    this.#countZone(former, -1)
+    this.#countZone(set, 1)
     this.#record(set === null ? { drop: key } : { set })
   }
 
@@ -101,6 +129,13 @@ export class PushState {
     }
   }
 
+  #countZone(set: OwnedSet | null, difference: number): void {
+    if (set?.serverZone === undefined) return
+    const size = (this.#zoneSizes.get(set.serverZone) ?? 0) + difference
+    if (size === 0) this.#zoneSizes.delete(set.serverZone)
+    else this.#zoneSizes.set(set.serverZone, size)
+  }
+
   #record(line: Line): void {
     applyLine(this.#contents, line)
     if (this.#lock !== null) this.#unwritten.push(line)
@@ -108,17 +143,18 @@ export class PushState {
 
   async #write(): Promise<void> {
     const lines = this.#unwritten
-    if (lines.length === 0) return
+    if (lines.length === 0 && !this.#isHeaderOutdated) return
     this.#unwritten = []
     this.#appendedCount += lines.length
-    if (this.#file === null || this.#appendedCount > this.sets.size + SPARE_LINES)
-      return this.#compact()
+    const hasGrown = this.#appendedCount > this.sets.size + SPARE_LINES
+    if (this.#file === null || hasGrown || this.#isHeaderOutdated) return this.#compact()
     await this.#file.writeFile(formatLines(lines))
     await this.#file.datasync()
   }
 
   async #compact(): Promise<void> {
     const text = formatJournal(this.#contents)
+    this.#isHeaderOutdated = false
     const path = join(this.#directory, JOURNAL)
     await this.#file?.close()
     this.#file = await open(`${path}.tmp`, 'w', 0o600)

@@ -1,11 +1,13 @@
 // Pushes the queued names, and remembers those that must be tried again.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Result, type Row, rowOf } from './compare.js'
-import { NameError } from './errors.js'
+import { InvalidNameError, NameError, ReferralError } from './errors.js'
 import type { Inventory } from './inventory.js'
 import type { Figures } from './metrics-file.js'
 import { NameQueue } from './name-queue.js'
 import { type Job, pushName, type Tools } from './push-name.js'
+import type { WantedSnapshot } from './record-set.js'
+import { isBelow } from './server-records.js'
 
 const RETRY_FIRST_MS = 2000
 const RETRY_MAX_MS = 300_000
@@ -18,6 +20,8 @@ type Problem = { readonly rows: readonly Row[]; readonly delayMs: number; retryA
 export class Pusher {
   readonly #queue = new NameQueue(name => this.#push(name))
   readonly #problems = new Map<string, Problem>()
+  /** By name, how many sets the server has as ipam publishes them, although this command did not write them. */
+  readonly #unowned = new Map<string, number>()
   /** The names of the first comparison, to which --adopt applies. */
   #adoptable = new Set<string>()
   #failure: Error | null = null
@@ -42,13 +46,23 @@ export class Pusher {
     const rows = [...this.#problems.values()].flatMap(problem => problem.rows)
     const conflicts = rows.filter(row => row.result === 'conflict').length
     const pending = rows.length - conflicts + this.#queue.size
-    return { conflicts, pending, owned: this.inventory.ownedCount }
+    const unowned = [...this.#unowned.values()].reduce((sum, count) => sum + count, 0)
+    const { ownedCount: owned, zones } = this.inventory
+    return { conflicts, pending, owned, unowned, zones }
   }
 
   start(adopts: boolean): void {
     const names = this.inventory.names('all', Date.now())
     if (adopts) this.#adoptable = new Set(names)
     this.add(names, false)
+  }
+
+  /** @param which see `Inventory.names` @throws PushError */
+  replace(snapshot: WantedSnapshot, which: 'all' | 'outdated'): void {
+    this.inventory.replace(snapshot)
+    this.add(this.inventory.names(which, Date.now()), false)
+    // Those that ipam no longer publishes must leave the count.
+    this.add([...this.#unowned.keys()], false)
   }
 
   add(names: Iterable<string>, isUrgent: boolean): void {
@@ -90,6 +104,7 @@ export class Pusher {
     const job: Job = {
       name,
       ...inventory.factsOf(name),
+      isInFirstPush: inventory.isInFirstPush(name),
       rules: {
         nowMs: Date.now(),
         adopts: this.#adoptable.has(name),
@@ -100,7 +115,7 @@ export class Pusher {
       this.#report(name, await pushName(job, this.tools))
       this.#adoptable.delete(name)
     } catch (error) {
-      if (error instanceof NameError) this.#report(name, refusedRows(job, error.message))
+      if (error instanceof NameError) this.#report(name, failedRows(job, error))
       else {
         this.#failure ??= error as Error
         this.pause()
@@ -114,6 +129,9 @@ export class Pusher {
     const earlier = this.#problems.get(name)
     const known = new Set(earlier?.rows.map(row => JSON.stringify(row)))
     for (const row of rows) if (known.size === 0 || !known.has(JSON.stringify(row))) this.onRow(row)
+    const unownedCount = rows.filter(row => row.result === 'unowned').length
+    if (unownedCount === 0) this.#unowned.delete(name)
+    else this.#unowned.set(name, unownedCount)
     const failed = rows.filter(row => PROBLEMS.includes(row.result))
     const delayMs = earlier ? Math.min(earlier.delayMs * 2, RETRY_MAX_MS) : RETRY_FIRST_MS
     if (failed.length === 0) this.#problems.delete(name)
@@ -121,6 +139,11 @@ export class Pusher {
   }
 }
 
-function refusedRows({ wanted, owned }: Job, reason: string): Row[] {
-  return Object.values({ ...owned, ...wanted }).map(set => rowOf('refused', set, reason))
+/** A cause that cannot affect the whole zone is a conflict, so that it does not hide an outage behind a standing alert. */
+function failedRows({ wanted, owned }: Job, error: NameError): Row[] {
+  return Object.values({ ...owned, ...wanted }).map(set => {
+    const isDelegated = error instanceof ReferralError && isBelow(error.delegated, set.zone)
+    const result = isDelegated || error instanceof InvalidNameError ? 'conflict' : 'refused'
+    return rowOf(result, set, error.message)
+  })
 }

@@ -8,7 +8,7 @@ export type RecordSet = {
   readonly name: string
   readonly type: RecordType
   readonly ttl: number
-  /** Canonical addresses or names, without duplicates, in the order of `Array.prototype.sort`. Never empty. */
+  /** Canonical addresses or names, without duplicates, in the order of `Array.prototype.sort`. */
   readonly values: readonly string[]
 }
 
@@ -23,6 +23,8 @@ export type WantedSet = RecordSet & {
   readonly isByManager?: boolean
   /** The addresses of the other family that the set's hosts have under this name, whether or not ipam publishes them. */
   readonly otherAddresses?: readonly string[]
+  /** So many hosts have the name that ipam could not read them all. `values` is then empty, and means nothing. */
+  readonly isCrowded?: true
 }
 
 /** Everything that the zones publish at one revision. */

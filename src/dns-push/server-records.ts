@@ -2,7 +2,8 @@
 import type { RecordType as QueryType } from 'dns-packet'
 import { formatAddress, parseAddress } from '../ledger/index.js'
 import type { Answer } from './compare.js'
-import { NameError, ServerUnreachableError } from './errors.js'
+import { NameError, ReferralError, ServerUnreachableError } from './errors.js'
+import { type QueryKey, rejectedSignature } from './key-file.js'
 import { Pool } from './pool.js'
 import { QueryConnection, type Response } from './query-connection.js'
 import type { RecordType } from './record-set.js'
@@ -35,9 +36,9 @@ export class ServerRecords {
   #address: string | undefined
   #probedZone = ''
 
-  constructor(server: Server) {
+  constructor(server: Server, key: QueryKey | null = null) {
     this.#server = server
-    this.#connections = new Pool(() => new QueryConnection(this.address, server.port))
+    this.#connections = new Pool(() => new QueryConnection(this.address, server.port, key))
   }
 
   /** A name may have several addresses. Queries and updates must all go to the one that answered first. */
@@ -45,16 +46,17 @@ export class ServerRecords {
     return this.#address ?? this.#server.host
   }
 
-  /** Any response will do, even a refusal. @throws ServerUnreachableError */
+  /** Any response will do, even a refusal, unless it rejects the key. @throws ServerUnreachableError, PushError */
   async requireReachable(zone: string): Promise<void> {
     this.#probedZone = zone
     this.#connections.closeIdle()
-    await this.#send(zone, 'SOA').catch((error: Error) => {
+    const response = await this.#send(zone, 'SOA').catch((error: Error) => {
       this.#address = undefined
       throw new ServerUnreachableError(
         `cannot reach the DNS server ${this.#server.label} over TCP: ${error.message}`,
       )
     })
+    this.#requireAcceptedKey(response)
   }
 
   /** @throws NameError, ServerUnreachableError */
@@ -112,6 +114,7 @@ export class ServerRecords {
         throw new NameError(`the query failed: ${error.message}`)
       })
     })
+    this.#requireAcceptedKey(response)
     const { rcode, flag_aa: isAuthoritative, authorities = [] } = response
     const isAnswer = rcode === 'NOERROR' || rcode === 'NXDOMAIN'
     if (isAnswer && isAuthoritative) return response
@@ -120,11 +123,12 @@ export class ServerRecords {
     if (!isAnswer)
       throw new NameError('the server refused the query: it lacks the zone, or forbids queries')
     const cut = authorities.find(record => record.type === 'NS' && record.name !== '.')
-    throw new NameError(
-      cut === undefined
-        ? 'the server is not authoritative for this name'
-        : `the server refers to other servers for ${cut.name}`,
-    )
+    if (cut !== undefined) throw new ReferralError(cut.name.toLowerCase())
+    throw new NameError('the server is not authoritative for this name')
+  }
+
+  #requireAcceptedKey({ tsigError }: Response): void {
+    if (tsigError !== null) throw rejectedSignature(this.#server.label, tsigError)
   }
 
   #send(name: string, type: QueryType): Promise<Response> {
@@ -140,13 +144,17 @@ export function parentOf(name: string): string {
   return name.replace(/^[^.]*\.?/, '')
 }
 
+export function isBelow(name: string, zone: string): boolean {
+  return name.endsWith(`.${zone}`)
+}
+
 /** After a CNAME, the SOA record would be that of the target's zone. */
 function zoneIn({ answers = [], authorities = [] }: Response, name: string): string | undefined {
   if (answers.some(record => record.type === 'CNAME')) return undefined
   return [...answers, ...authorities]
     .filter(record => record.type === 'SOA')
     .map(record => record.name.toLowerCase())
-    .find(zone => `.${name}`.endsWith(`.${zone}`))
+    .find(zone => name === zone || isBelow(name, zone))
 }
 
 function canonical(type: RecordType, data: string): string {

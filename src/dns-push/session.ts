@@ -4,6 +4,7 @@ import type { Row } from './compare.js'
 import { keyCredentials } from './credentials.js'
 import { Inventory } from './inventory.js'
 import { kerberosCredentials } from './kerberos.js'
+import { readKeyFile } from './key-file.js'
 import { MetricsFile } from './metrics-file.js'
 import type { Environment } from './programs.js'
 import { PushState } from './push-state.js'
@@ -18,12 +19,17 @@ export type Identity =
 export type PushOptions = {
   readonly wanted: WantedNames
   readonly server: Server
-  /** null for a dry run. */
+  /** A dry run needs none, but uses a key to sign its queries. */
   readonly identity: Identity | null
+  readonly isDryRun: boolean
   readonly stateDirectory: string
   readonly metricsFile: string | null
   readonly adopt: boolean
   readonly force: boolean
+  /** The restored cluster to which the state may pass. */
+  readonly carryOver: string | null
+  /** The zones that the server has lost for good. */
+  readonly forgottenZones: readonly string[]
   readonly environment: Environment
   readonly signal: AbortSignal
 }
@@ -40,15 +46,17 @@ export async function withSession<Value>(
   options: PushOptions,
   work: (session: Session) => Promise<Value>,
 ): Promise<Value> {
-  const { server, identity, stateDirectory, metricsFile, signal } = options
+  const { server, identity, isDryRun, stateDirectory, metricsFile, signal } = options
   const metrics = metricsFile === null ? null : await MetricsFile.open(metricsFile, server.label)
-  const state = await PushState[identity === null ? 'copy' : 'open'](stateDirectory, server.label)
-  const records = new ServerRecords(server)
+  const key = identity && 'keyFile' in identity ? await readKeyFile(identity.keyFile) : null
+  const state = await PushState[isDryRun ? 'copy' : 'open'](stateDirectory, server.label)
+  const records = new ServerRecords(server, key)
   let updater: Updater | null = null
   let pusher: Pusher | undefined
   const createPusher: Session['createPusher'] = async onRow => {
     const snapshot = await options.wanted.readAll(signal)
-    const inventory = new Inventory(state, snapshot, options.force)
+    const inventory = new Inventory(state, snapshot, options.force, options.carryOver)
+    for (const zone of options.forgottenZones) state.forgetServerZone(zone)
     await records.requireReachable(snapshot.zones[0] ?? '')
     await updater?.signIn()
     pusher = new Pusher(inventory, { records, updater, state }, onRow)
@@ -59,7 +67,7 @@ export async function withSession<Value>(
     updater?.closeIdle()
   }
   try {
-    if (identity !== null) updater = await createUpdater(identity, options)
+    if (identity !== null && !isDryRun) updater = await createUpdater(identity, options)
     return await work({ state, metrics, createPusher, closeIdle })
   } finally {
     await pusher?.stop()

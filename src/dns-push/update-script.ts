@@ -2,16 +2,18 @@
 
 import { isIPv4, isIPv6 } from 'node:net'
 import { hasValues, type Step } from './compare.js'
-import { NameError } from './errors.js'
+import { InvalidNameError } from './errors.js'
 import type { Absence } from './foreign-owners.js'
-import { RECORD_TYPES, type RecordSet } from './record-set.js'
+import { RECORD_TYPES, type RecordSet, type RecordType } from './record-set.js'
 
 const NAME = /^(?=.{1,253}$)(\*|[a-z0-9_/-]{1,63})(\.[a-z0-9_/-]{1,63})*$/
 const TTL_MAX = 2 ** 31 - 1
+const PROBE_DATA = { A: '192.0.2.1', AAAA: '2001:db8::1', PTR: 'invalid.', CNAME: 'invalid.' }
 
 /** @throws NameError if the name has a character to which nsupdate could give a meaning */
 export function absoluteName(name: string): string {
-  if (!NAME.test(name)) throw new NameError(`${JSON.stringify(name)} is not a valid host name`)
+  if (!NAME.test(name))
+    throw new InvalidNameError(`${JSON.stringify(name)} is not a valid host name`)
   return `${name}.`
 }
 
@@ -42,6 +44,16 @@ export function updateScript(
   return `${lines.join('\n')}\n`
 }
 
+/**
+ * An update that needs the permission to change records of this type, but changes nothing: it deletes a record from a
+ * name that must not exist. @throws NameError
+ */
+export function probeScript(zone: string, type: RecordType): string {
+  const owner = absoluteName(`ipam-probe.${zone}`)
+  const data = `${type} ${PROBE_DATA[type]}`
+  return `zone ${absoluteName(zone)}\nprereq nxdomain ${owner}\nupdate delete ${owner} ${data}\n`
+}
+
 /** The prerequisites of the sets that are added. */
 function absenceLines(owner: string, steps: readonly Step[]): string[] {
   const added = steps.filter(step => step.update?.from === null).map(step => step.type)
@@ -58,11 +70,11 @@ function dataOf(set: RecordSet | null): string[] {
   if (set === null) return []
   const { type, ttl, values } = set
   if (!Number.isInteger(ttl) || ttl < 0 || ttl > TTL_MAX)
-    throw new NameError(`${JSON.stringify(ttl)} is not a valid TTL`)
+    throw new InvalidNameError(`${JSON.stringify(ttl)} is not a valid TTL`)
   return values.map(value => {
     if (type === 'PTR' || type === 'CNAME') return `${type} ${absoluteName(value)}`
     const isAddress = type === 'A' ? isIPv4(value) : isIPv6(value) && !value.includes('%')
-    if (!isAddress) throw new NameError(`${JSON.stringify(value)} is not a valid address`)
+    if (!isAddress) throw new InvalidNameError(`${JSON.stringify(value)} is not a valid address`)
     return `${type} ${value}`
   })
 }

@@ -1,7 +1,8 @@
 // Sends signed updates, and turns a failed authentication into one error instead of a refusal for each name.
 import type { Credentials } from './credentials.js'
-import { PushError, ServerUnreachableError } from './errors.js'
+import { ServerUnreachableError } from './errors.js'
 import { kerberosFailure } from './kerberos.js'
+import { rejectedSignature } from './key-file.js'
 import { NsupdateProcess, type Reply } from './nsupdate-process.js'
 import { Pool } from './pool.js'
 import type { Server } from './server-records.js'
@@ -10,12 +11,6 @@ import type { Server } from './server-records.js'
 const UNANSWERED_MAX = 32
 /** nsupdate negotiates a key before each update, so after these complaints the update was not sent. */
 const NEGOTIATION_FAILED = /GSS|tkey|kerberos/i
-
-const TSIG_CAUSES: { readonly [error: string]: string } = {
-  BADKEY: "it does not know the key's name or algorithm",
-  BADSIG: "the key's secret is wrong",
-  BADTIME: 'the clocks of this machine and of the server differ too much',
-}
 
 export class Updater {
   readonly #server: Server
@@ -28,6 +23,10 @@ export class Updater {
     this.#server = server
     this.#credentials = credentials
     this.#processes = new Pool(() => new NsupdateProcess(credentials))
+  }
+
+  get usesKerberos(): boolean {
+    return this.#credentials.renew !== undefined
   }
 
   /** Gets a Kerberos ticket unless there is one. @throws PushError, ServerUnreachableError */
@@ -49,8 +48,7 @@ export class Updater {
     const reply = await this.#sendSignedIn(`server ${address} ${port}\n${script}`)
     this.#unansweredCount = reply.rcode === null ? this.#unansweredCount + 1 : 0
     if (reply.rcode === null || reply.rcode === 'NOERROR' || reply.tsigError === null) return reply
-    const cause = TSIG_CAUSES[reply.tsigError] ?? 'the signature is not acceptable'
-    throw new PushError(`${label} rejected the TSIG signature: ${cause} (${reply.tsigError})`)
+    throw rejectedSignature(label, reply.tsigError)
   }
 
   closeIdle(): void {
@@ -66,8 +64,7 @@ export class Updater {
     const ticket = this.signIn()
     await ticket
     const reply = await this.#processes.use(process => process.send(script))
-    const usesKerberos = this.#credentials.renew !== undefined
-    if (!usesKerberos || reply.rcode !== null || !NEGOTIATION_FAILED.test(reply.complaint))
+    if (!this.usesKerberos || reply.rcode !== null || !NEGOTIATION_FAILED.test(reply.complaint))
       return reply
     const { label } = this.#server
     // The ticket has probably expired. Names that notice this at the same time share one renewal.

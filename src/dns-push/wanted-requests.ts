@@ -56,11 +56,6 @@ export class WantedRequests {
       throw explain(error)
     })
     if (answer === undefined || !Array.isArray(answer?.names)) throw malformedError()
-    const crowded = answer.names.find(({ complete }) => !complete)
-    if (crowded !== undefined)
-      throw new DoubtfulNamesError(
-        `too many allocations have the host name of ${crowded.name} to read all its addresses; rename some of them`,
-      )
     return answer
   }
 }

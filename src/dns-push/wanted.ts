@@ -17,6 +17,7 @@ const POLL_INTERVAL_MS = 500
 /** After this many polls without a change, `nextChanges` returns so that its caller can do other work. */
 const IDLE_POLLS_MAX = 10
 const READ_ATTEMPTS_MAX = 5
+const CROWDED = { ttl: 0, values: [], isCrowded: true } as const
 
 type Copy = {
   readonly clusterId: string
@@ -105,13 +106,15 @@ class ZoneFollower implements WantedNames {
 /** @returns the keys whose sets differ from before, each with its new set */
 function replaceSets(
   copy: Map<string, WantedSet>,
-  { zone, name, sets }: Api.NameSets,
+  { zone, name, sets, complete }: Api.NameSets,
 ): [string, WantedSet | null][] {
   const differences: [string, WantedSet | null][] = []
   for (const type of RECORD_TYPES) {
     const key = keyOf({ name, type })
     const found = sets.find(set => set.type === type)
-    const set = found === undefined ? null : { zone, name, type, ...contentsOf(found) }
+    const isCrowded = !complete && (type === 'A' || type === 'AAAA')
+    const contents = isCrowded ? CROWDED : found && contentsOf(found)
+    const set = contents === undefined ? null : { zone, name, type, ...contents }
     if (JSON.stringify(set) === JSON.stringify(copy.get(key) ?? null)) continue
     if (set === null) copy.delete(key)
     else copy.set(key, set)

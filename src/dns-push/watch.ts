@@ -83,8 +83,7 @@ class Watcher {
       try {
         const isDaily = performance.now() - comparedMs >= RESEND_MS
         if (mustReadAll || isDaily) {
-          pusher.inventory.replace(await wanted.readAll(signal))
-          pusher.add(pusher.inventory.names(isDaily ? 'all' : 'outdated', Date.now()), false)
+          pusher.replace(await wanted.readAll(signal), isDaily ? 'all' : 'outdated')
           if (isDaily) comparedMs = performance.now()
           mustReadAll = false
         } else {
@@ -143,6 +142,10 @@ class Watcher {
     if (!isSuccess || !this.#mustAnnounce) return
     this.#mustAnnounce = false
     this.events.onNotice(`${this.options.server.label} is up to date; watching for changes`)
+    if (figures.unowned > 0)
+      this.events.onNotice(
+        `warning: unowned record sets, which will not follow their hosts: ${figures.unowned}. If the state was lost, run the command once with --adopt. If a second push writes these zones, stop it`,
+      )
   }
 
   #note(topic: Topic, trouble: string | null): void {

@@ -1,6 +1,6 @@
 // Reads the records that follow the question of a query. Only the fields that the server uses are decoded. Anybody may
 // send a query, and dns-packet would decode all data, which for an NSEC record means eight strings for each byte.
-import { Cursor } from './cursor.js'
+import { Cursor } from './messages/index.js'
 import type { Edns } from './wire.js'
 
 export type QueryRecords = {

@@ -10,7 +10,7 @@ import {
   type Zone,
   type ZoneEntry,
 } from '../ledger/index.js'
-import { Cursor } from './cursor.js'
+import { Cursor } from './messages/index.js'
 import { readPlainQuery } from './plain-query.js'
 import { type QueryRecords, readQueryRecords } from './query-records.js'
 

@@ -181,6 +181,7 @@ export { LEFT_OUT_SHOWN_MAX, leftOutRecordsOf } from './dns/left-out-records.js'
 export { NameRecords } from './dns/name-records.js'
 export { POSITION_PATTERN, readRecordSetChanges } from './dns/record-set-changes.js'
 export {
+  NAMESAKES_READ_MAX,
   type NameSets,
   PAGE_START_PATTERN,
   RECORD_SET_TYPES,

@@ -463,5 +463,40 @@ tests:
         exp_alerts:
           - exp_labels: { severity: ticket, job: node, server: dc2 }
             exp_annotations:
-              summary: The DNS server dc2 has other records for names that ipam publishes
+              summary: Some names that ipam publishes cannot be pushed to the DNS server dc2
+              runbook: docs/operate/troubleshooting.md#names-do-not-reach-another-dns-server
+
+  # The push to dc1 loses its state. At dc2, Windows machines register more and more names themselves.
+  - interval: 1m
+    input_series:
+      - { series: 'ipam_dns_push_owned_sets{server="dc1"}', values: "88x10 0+1x30" }
+      - { series: 'ipam_dns_push_unowned_sets{server="dc1"}', values: "0x10 88x30" }
+      - { series: 'ipam_dns_push_owned_sets{server="dc2"}', values: "88x40" }
+      - { series: 'ipam_dns_push_unowned_sets{server="dc2"}', values: "200+5x40" }
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: IpamDnsPushLostRecords
+        exp_alerts:
+          - exp_labels: { severity: ticket, server: dc1 }
+            exp_annotations:
+              summary: The push to dc1 no longer owns its records, so they will not follow their hosts
+              runbook: docs/operate/troubleshooting.md#names-do-not-reach-another-dns-server
+
+  # Two machines push one zone. The service for another zone has moved, and has left its old metrics file behind.
+  - interval: 1m
+    input_series:
+      - { series: 'ipam_dns_push_last_success_timestamp_seconds{instance="a", server="dc1"}', values: "0+60x40" }
+      - { series: 'ipam_dns_push_last_success_timestamp_seconds{instance="b", server="dc1"}', values: "0+60x40" }
+      - { series: 'ipam_dns_push_last_success_timestamp_seconds{instance="old", server="dc1"}', values: "0x40" }
+      - { series: 'ipam_dns_push_zone_info{instance="a", server="dc1", zone="corp.example"}', values: "1x40" }
+      - { series: 'ipam_dns_push_zone_info{instance="b", server="dc1", zone="corp.example"}', values: "1x40" }
+      - { series: 'ipam_dns_push_zone_info{instance="a", server="dc1", zone="lab.example"}', values: "1x40" }
+      - { series: 'ipam_dns_push_zone_info{instance="old", server="dc1", zone="lab.example"}', values: "1x40" }
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: IpamDnsPushRunsTwice
+        exp_alerts:
+          - exp_labels: { severity: ticket, server: dc1, zone: corp.example }
+            exp_annotations:
+              summary: Several services push corp.example to dc1, and each owns only some of the records
               runbook: docs/operate/troubleshooting.md#names-do-not-reach-another-dns-server

@@ -29,15 +29,16 @@ async function add(t: Test, reply: Reply, appears: boolean): Promise<unknown[]> 
       answer: name === WEB.name && type === 'A' ? present : undefined,
     }),
   }
-  const send = async (): Promise<Reply> => {
+  const send = async (_address: string, script: string): Promise<Reply> => {
+    if (script.includes('ipam-probe')) return reply
     const onDisk = (await PushState.copy(directory, 'dc1')).sets.get(keyOf(WEB))
     t.same(onDisk?.intended, WEB.values, 'the intention is written first')
     if (appears) present = WEB
     return reply
   }
   const rules = { nowMs: 1, adopts: false, mayRemove: () => true }
-  const job = { name: WEB.name, wanted: { A: WEB }, owned: {}, rules }
-  const [row] = await pushName(job, { records, updater: { send }, state })
+  const job = { name: WEB.name, wanted: { A: WEB }, owned: {}, rules, isInFirstPush: true }
+  const [row] = await pushName(job, { records, updater: { send, usesKerberos: false }, state })
   await state.close()
   const entry = (await PushState.copy(directory, 'dc1')).sets.get(keyOf(WEB))
   return [row?.result, entry && (entry.intended ? 'intended' : 'owned')]

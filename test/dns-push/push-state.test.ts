@@ -109,10 +109,37 @@ t.test('many small removals are held, also after a restart, until they are force
   )
 })
 
+t.test('sets that were added within the hour may all go, and replace older ones', async t => {
+  const jobsAddedAt = (addedMs: number) =>
+    HOSTS.map(set => ownedSet(`job-${set.name.split('.')[0]} A 10.1.1.1`, { addedMs }))
+  const holdOf = async (jobs: readonly (typeof WEB)[], wanted: readonly (typeof WEB)[]) => {
+    const state = await stateWith(temporaryDirectory(t), [...HOSTS, ...jobs])
+    const { hold } = new Inventory(state, snapshotOf(wanted), false)
+    await state.close()
+    return hold
+  }
+  const jobs = jobsAddedAt(Date.now())
+  t.equal(await holdOf(jobs, HOSTS), null)
+  t.equal(await holdOf(jobs, jobs), null)
+  t.match(await holdOf(jobs, []), /50 of 50/)
+  t.match(await holdOf(jobsAddedAt(Date.now() - WINDOW_MS), HOSTS), /50 of 100/)
+})
+
+t.test('the state passes only to the cluster that the user names', async t => {
+  const directory = temporaryDirectory(t)
+  const state = await stateWith(directory, [WEB])
+  t.throws(() => state.requireCluster('two', 'three'), /--carry-over two/)
+  state.requireCluster('two', 'two')
+  await state.close()
+  const reopened = await PushState.copy(directory, 'dc1')
+  t.doesNotThrow(() => reopened.requireCluster('two'))
+  t.same([...reopened.sets.values()], [WEB])
+})
+
 t.test('the guard forgets an old peak, but a hold does not end by waiting', async t => {
   const guard = new RemovalGuard(null)
   const isHeld = (owned: number, unwanted: number, nowMs: number): boolean => {
-    guard.judge(owned, unwanted, nowMs)
+    guard.judge({ owned, unwanted }, { owned: 0, unwanted: 0 }, nowMs)
     return guard.heldPeak !== null
   }
   t.notOk(isHeld(5, 5, 0), 'five may always go')

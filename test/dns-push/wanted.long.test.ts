@@ -162,10 +162,16 @@ t.test(
   },
 )
 
-t.test('a name with more hosts than a query reads is an error', async t => {
-  const hosts = Array(PUBLISHERS_MAX + 1).fill(allocate(3, { count: 1 }, { hostname: 'many' }))
-  const { follow } = await startZones(t, [network('10.0.16.0/20'), ...hosts])
-  await t.rejects(follow().readAll(signal), /too many allocations .* many\.corp\.example/)
+t.test('a name is crowded only by the hosts that the zone publishes', async t => {
+  const crowd = (networkId: number, hostname: string) =>
+    Array(PUBLISHERS_MAX + 1).fill(allocate(networkId, { count: 1 }, { hostname }))
+  const networks = [network('10.0.16.0/20'), network('172.16.0.0/20')]
+  const worker = allocate(3, { count: 1 }, { hostname: 'worker' })
+  const hosts = [...crowd(4, 'worker'), worker, ...crowd(3, 'many')]
+  const { follow } = await startZones(t, [...networks, ...hosts])
+  const { sets } = await follow().readAll(signal)
+  t.same(sets.get('worker.corp.example A')?.values, ['10.0.16.1'])
+  t.match(sets.get('many.corp.example A'), { isCrowded: true })
 })
 
 t.test('a member needs the zone and all its addresses, for as long as it follows', async t => {

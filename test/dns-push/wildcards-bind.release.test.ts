@@ -45,6 +45,9 @@ async function startBind(t: Test, foreign: readonly string[]) {
       metricsFile: null,
       adopt: false,
       force: false,
+      isDryRun: false,
+      carryOver: null,
+      forgottenZones: [],
       environment: process.env,
       signal: new AbortController().signal,
     })
@@ -70,7 +73,7 @@ t.test('wildcards, delegations and aliases', options, async t => {
     ),
     [
       'a.c A add',
-      'a.sub A refused',
+      'a.sub A conflict',
       'a.w A add',
       'real.w A unowned',
       'text CNAME conflict',
@@ -88,7 +91,7 @@ t.test('wildcards, delegations and aliases', options, async t => {
   writeFileSync(keyFile, `key ${KEY_BODY.name} { algorithm hmac-sha256; secret "c2VjcmV0"; };\n`)
   await t.rejects(push('new A 10.1.0.4', 'web A 10.1.0.3'), /the key's secret is wrong/)
   writeFileSync(keyFile, 'c2VjcmV0\n')
-  await t.rejects(push(), { message: /^nsupdate cannot use the key file (?!.*c2VjcmV0)/ })
+  await t.rejects(push(), { message: /^cannot use the key file (?!.*c2VjcmV0)/ })
 })
 
 const OWNERS = [

@@ -1,5 +1,5 @@
 // Of the records that follow a question, only the EDNS fields, the serial and the presence of a signature are read.
-import { bytesOf, sized, wireName } from '../../src/dns/transfer/tsig-record.js'
+import { bytesOf, sized, wireName } from '../../src/dns/messages/tsig-record.js'
 import { readQuery } from '../../src/dns/wire.js'
 import { t } from '../support/tap.js'
 import { questionFor } from './ask.js'

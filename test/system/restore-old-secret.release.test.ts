@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import dnsPacket from 'dns-packet'
-import { signRequest } from '../../src/dns/transfer/tsig.js'
+import { signRequest } from '../../src/dns/messages/tsig.js'
 import { exchange } from '../dns/ask.js'
 import { create } from '../dns/nodes.js'
 import { addKey, sendUpdate, signed, updateOf } from '../dns/update/update-client.js'

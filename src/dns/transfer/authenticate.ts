@@ -2,18 +2,19 @@
 import type { Zone, ZoneKey, ZoneView } from '../../ledger/index.js'
 import type { Service } from '../../service/index.js'
 import type { Asker } from '../asker.js'
-import { nameOfWire } from '../cursor.js'
-import type { Query, Rcode } from '../wire.js'
 import {
   answerSigner,
   errorSigner,
   hasImpossibleMac,
+  nameOfWire,
+  readTsig,
   type Sign,
+  type Signed,
   type TsigError,
   type TsigKey,
   tsigErrorOf,
-} from './tsig.js'
-import { readTsig, type Signed } from './tsig-record.js'
+} from '../messages/index.js'
+import type { Query, Rcode } from '../wire.js'
 
 export type Authenticated = {
   readonly asker: Asker

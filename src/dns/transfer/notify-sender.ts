@@ -5,9 +5,14 @@ import { isIP } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import dnsPacket from 'dns-packet'
 import { parseAddress, type Secondary, type Zone } from '../../ledger/index.js'
+import {
+  HEADER_BYTES,
+  readTsig,
+  signRequest,
+  type TsigKey,
+  tsigErrorOf,
+} from '../messages/index.js'
 import { soaOf, toAnswer } from '../wire.js'
-import { signRequest, type TsigKey, tsigErrorOf } from './tsig.js'
-import { HEADER_BYTES, readTsig } from './tsig-record.js'
 
 /** `outcome` is what is known so far, in words for the log. `forget` ends the wait for an answer. */
 export type Sent = { outcome: string; forget(): void }

@@ -8,7 +8,7 @@ import {
   typeOfNumber,
   UPDATE_ITEMS_MAX,
 } from '../../ledger/index.js'
-import { Cursor, nameOfWire } from '../cursor.js'
+import { Cursor, nameOfWire } from '../messages/index.js'
 import { type Edns, HEADER_BYTES, type Query } from '../wire.js'
 
 export type Update = {

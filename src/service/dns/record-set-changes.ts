@@ -14,6 +14,7 @@ import {
   parseCidr,
   recordsOf,
   reverseNameOf,
+  reverseZoneNamesOf,
   withBothRecords,
   type Zone,
   type ZoneView,
@@ -63,7 +64,8 @@ export type RecordSetChanges = Omit<Progress, 'reached'> & {
 
 /** Call it after a linearizable read. @throws Refused */
 export function readRecordSetChanges(access: Access, request: ChangesRequest): RecordSetChanges {
-  const zones = [...new Set(request.zones.map(name => requireWholeZone(access, name)))]
+  const wantedNames = request.zones.flatMap(zoneNamesOf)
+  const zones = [...new Set(wantedNames.map(name => requireWholeZone(access, name)))]
   const whole = withoutScope(access)
   const { reads } = whole.view
   const revision = whole.view.appliedIndex()
@@ -78,6 +80,12 @@ export function readRecordSetChanges(access: Access, request: ChangesRequest): R
   const { state, reached, names } = progress ?? { state: 'reset', reached: now, names: [] }
   const position = formatPosition(reads, reached)
   return { zones: zones.map(({ name }) => name), revision, position, state, names }
+}
+
+/** A CIDR stands for the reverse zones that cover it, as when they were added. */
+function zoneNamesOf(text: string): string[] {
+  const cidr = parseCidr(text)
+  return isFailure(cidr) ? [text] : reverseZoneNamesOf(cidr)
 }
 
 /** @returns null if the changes cannot be told name by name */

@@ -5,6 +5,7 @@ import { isDhcpMarker } from '../../import/index.js'
 import {
   type Allocation,
   cidrsOfZone,
+  fqdnOf,
   type HostNameRule,
   hasClientsName,
   isReverseName,
@@ -27,6 +28,9 @@ import { requireZone } from './zones.js'
 export const RECORD_SET_TYPES = ['A', 'AAAA', 'CNAME', 'PTR'] as const
 /** A zone is read first by the ids of its records, and then by the ids of its hosts. */
 export const PAGE_START_PATTERN = '^(records|hosts)-\\d{1,15}$'
+
+/** The index of host names does not tell which zone publishes a host, so each namesake must be read. */
+export const NAMESAKES_READ_MAX = 5 * PUBLISHERS_MAX
 
 type RecordSet = SetOwner & {
   readonly type: (typeof RECORD_SET_TYPES)[number]
@@ -123,7 +127,7 @@ export function setTermsOf(
 /** A name that is delegated, or that belongs to a more specific zone, has no sets. */
 export function setsAt(reads: Reads, zone: Zone, name: string, terms: SetTerms): NameSets {
   const { leases } = terms
-  const reader = leases ? new NameRecords(reads, zone) : new RecordsWithoutLeases(reads, zone)
+  const reader = new PushedRecords(reads, zone, leases)
   const isOwn =
     reads.zones().longestFor(name)?.id === zone.id && reader.delegationAbove(name).length === 0
   const records = isOwn ? reader.recordsAt(name) : []
@@ -144,23 +148,39 @@ function groupByType(records: readonly ZoneEntry[], zone: Zone): Omit<RecordSet,
   })
 }
 
-/** Answers as if the leases whose clients chose their names had none, so they do not affect a set's TTL either. */
-class RecordsWithoutLeases extends NameRecords {
-  protected override candidates(name: string): readonly Publisher[] {
-    // A lease stays in the list without its name, so that it still counts towards the limit on rows read.
-    return this.#allocations(name).map(host =>
-      hasClientsName(host) ? { ...host, hostname: null } : host,
-    )
+/**
+ * Skips the namesakes that the zone does not publish, so that a crowd of them in another network does not count. Without
+ * `leases`, it answers as if the leases whose clients chose their names had none, so they do not affect a set's TTL either.
+ */
+class PushedRecords extends NameRecords {
+  #isCutShort = false
+
+  constructor(
+    reads: Reads,
+    zone: Zone,
+    private readonly leases: boolean,
+  ) {
+    super(reads, zone)
+  }
+
+  override get isComplete(): boolean {
+    return super.isComplete && !this.#isCutShort
   }
 
   /** The DNS server's own query reads too few columns to recognise a lease. */
-  #allocations(name: string): readonly Allocation[] {
-    if (isReverseName(this.zone.name)) return this.hostsAtAddress(name)
+  protected override candidates(name: string): readonly Publisher[] {
+    const isWanted = (host: Allocation): boolean => this.leases || !hasClientsName(host)
+    if (isReverseName(this.zone.name)) return this.hostsAtAddress(name).filter(isWanted)
     const label = this.shortNameOf(name)
+    const zones = this.reads.zones()
     const hosts: Allocation[] = []
+    let readCount = 0
     for (const key of label === null ? [keyOfName(name)] : [keyOfName(name), label])
-      for (const host of this.reads.names.claimsNamed(key))
-        if (hosts.push(host) > PUBLISHERS_MAX) return hosts
+      for (const host of this.reads.names.claimsNamed(key)) {
+        if (isWanted(host) && fqdnOf(host, zones) === name) hosts.push(host)
+        this.#isCutShort = ++readCount > NAMESAKES_READ_MAX
+        if (this.#isCutShort || hosts.length > PUBLISHERS_MAX) return hosts
+      }
     return hosts
   }
 }

@@ -116,6 +116,9 @@ async function guardsAgainstMassRemoval(t: Test, lab: Lab): Promise<void> {
   const allocateAll = async (): Promise<void> => {
     for (const [n, ip] of ips.entries()) await lab.ipam(`allocate --ip ${ip} -H rack-${n}`)
     await lab.push(t, 0)
+    // The guard protects a record once it is an hour old, or has been adopted.
+    rmSync(lab.state, { recursive: true })
+    await lab.push(t, 0, ['--adopt'])
   }
   await allocateAll()
   await lab.ipam(`release ${ips.join(' ')} --yes`)

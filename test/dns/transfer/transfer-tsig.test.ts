@@ -5,13 +5,13 @@ import {
   errorSigner,
   signRequest,
   tsigErrorOf,
-} from '../../../src/dns/transfer/tsig.js'
+} from '../../../src/dns/messages/tsig.js'
 import {
   appendTsig,
   readTsig,
   type Signed,
   wireName,
-} from '../../../src/dns/transfer/tsig-record.js'
+} from '../../../src/dns/messages/tsig-record.js'
 import { cases, isDeep } from '../../support/depth.js'
 import { seededRandom } from '../../support/seeded-random.js'
 import { t } from '../../support/tap.js'

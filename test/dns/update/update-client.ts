@@ -1,8 +1,8 @@
 // Writes, signs and sends DNS updates from this process.
 import { once } from 'node:events'
 import { connect } from 'node:net'
-import { signRequest, type TsigKey } from '../../../src/dns/transfer/tsig.js'
-import { bytesOf, sized, wireName } from '../../../src/dns/transfer/tsig-record.js'
+import { signRequest, type TsigKey } from '../../../src/dns/messages/tsig.js'
+import { bytesOf, sized, wireName } from '../../../src/dns/messages/tsig-record.js'
 import { rcodes } from '../../../src/dns/wire.js'
 import { bytesOfData, numberOfType, parseAddress } from '../../../src/ledger/index.js'
 import { exchange } from '../ask.js'

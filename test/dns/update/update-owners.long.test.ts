@@ -1,7 +1,7 @@
 // A key has no more rights than its owner has at the time of the update.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { sized } from '../../../src/dns/transfer/tsig-record.js'
+import { sized } from '../../../src/dns/messages/tsig-record.js'
 import { ipam } from '../../support/command-line.js'
 import { Daemon } from '../../support/processes.js'
 import { t } from '../../support/tap.js'

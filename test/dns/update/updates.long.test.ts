@@ -1,6 +1,6 @@
 // Updates on a real node: keys and their rights, hosts, history, limits, and what the log says.
 import dnsPacket from 'dns-packet'
-import { sized } from '../../../src/dns/transfer/tsig-record.js'
+import { sized } from '../../../src/dns/messages/tsig-record.js'
 import { ipam } from '../../support/command-line.js'
 import { t } from '../../support/tap.js'
 import { checkLogged, logOf } from '../../system/cluster-of-three.js'

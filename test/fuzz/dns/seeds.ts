@@ -1,6 +1,6 @@
 // Valid DNS messages from which the fuzzer starts, each after its mode byte.
 import dnsPacket, { type Packet } from 'dns-packet'
-import { sized } from '../../../src/dns/transfer/tsig-record.js'
+import { sized } from '../../../src/dns/messages/tsig-record.js'
 import { questionFor } from '../../dns/ask.js'
 import { transferRequest } from '../../dns/transfer/transfer-client.js'
 import { signed, updateOf } from '../../dns/update/update-client.js'

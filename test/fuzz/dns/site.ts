@@ -1,7 +1,7 @@
 // A DNS server on a real store, without sockets or Raft. Its zones have every kind of name that changes an answer.
 import { Registry } from '@prometheus-io/client'
 import { DnsServer } from '../../../src/dns/index.js'
-import type { TsigKey } from '../../../src/dns/transfer/tsig.js'
+import type { TsigKey } from '../../../src/dns/messages/tsig.js'
 import type { Command } from '../../../src/ledger/index.js'
 import { systemClock } from '../../../src/raft/index.js'
 import { defaultServiceOptions, Service } from '../../../src/service/index.js'

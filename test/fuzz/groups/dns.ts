@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict'
 import type { Socket } from 'node:net'
 import { Readable } from 'node:stream'
-import { Cursor } from '../../../src/dns/cursor.js'
+import { Cursor } from '../../../src/dns/messages/cursor.js'
+import { readTsig, sized } from '../../../src/dns/messages/tsig-record.js'
 import { converse } from '../../../src/dns/tcp.js'
-import { readTsig, sized } from '../../../src/dns/transfer/tsig-record.js'
 import { readUpdateHead } from '../../../src/dns/update/read-update.js'
 import {
   HEADER_BYTES,

@@ -5,7 +5,7 @@ import type { Registry } from '@prometheus-io/client'
 import { DhcpServer } from '../../../src/dhcp/index.js'
 import { Probes } from '../../../src/dhcp/probing/probes.js'
 import { DnsServer } from '../../../src/dns/index.js'
-import { PUSH_GAUGES } from '../../../src/dns-push/metrics-file.js'
+import { PUSH_GAUGES, ZONE_GAUGE } from '../../../src/dns-push/metrics-file.js'
 import { registerMemoryMetrics } from '../../../src/http/memory/memory-metrics.js'
 import { HttpMetrics } from '../../../src/http/metrics.js'
 import { comparisonMetrics } from '../../../src/node/health/divergence-monitor.js'
@@ -195,7 +195,11 @@ t.test('every metric in the manual exists, and every metric has a help text', as
     { log: silentLog, registry },
   )
   const metrics = [...registry.getMetricsAsArray(), ...registry.slicedGauges]
-  const names = [...metrics.map(({ name }) => name), ...PUSH_GAUGES.map(([, name]) => name)]
+  const names = [
+    ...metrics.map(({ name }) => name),
+    ...PUSH_GAUGES.map(([, name]) => name),
+    ZONE_GAUGE,
+  ]
   for (const { name, help } of metrics) t.match(help, /\w+ \w+/, name)
   const pages = ['docs/operate/monitoring.md', 'docs/reference/metrics.md']
   const lines = pages.flatMap(page => readFileSync(page, 'utf8').split('\n'))

@@ -70,7 +70,7 @@ async function pushAndPrint(options: PushOptions, output: Output): Promise<void>
   }))
   const counts = Object.fromEntries(groups.map(({ result, sets }) => [result, sets.length]))
   const sets = groups.flatMap(group => (group.result === 'same' ? [] : group.sets.sort(byName)))
-  const answer = { server, dry_run: options.identity === null, counts, sets }
+  const answer = { server, dry_run: options.isDryRun, counts, sets }
   if (sets.length > 0 || !isHumanReadable(output))
     await showList(output, { answer, rows: sets, rowsField: 'sets', columns, emptyText: '' })
   const summary = groups

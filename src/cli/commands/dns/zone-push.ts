@@ -20,6 +20,8 @@ type Flags = {
   readonly adopt?: boolean
   readonly leases?: boolean
   readonly force?: boolean
+  readonly carryOver?: string
+  readonly forgetZone?: readonly string[]
   readonly watch?: boolean
   readonly metricsFile?: string
 }
@@ -27,7 +29,7 @@ type Flags = {
 export function pushCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('push'))
     .description("publish the zones' host names on another DNS server, as dynamic updates")
-    .addArgument(named('<zone...>', 'zones', 'zones to publish; a CIDR means its reverse zone'))
+    .addArgument(named('<zone...>', 'zones', 'zones to publish; a CIDR means its reverse zones'))
     .requiredOption('--to <server[:port]>', 'the DNS server to query and update', parseServer)
     .requiredOption('--state <directory>', 'where to remember which records it wrote', nonEmpty)
     .option('--key-file <file>', 'sign with this TSIG key, as tsig-keygen prints it', nonEmpty)
@@ -37,6 +39,12 @@ export function pushCommand(io: ProcessIo): Command {
     .option('--adopt', 'take over records on the server that equal what ipam publishes')
     .option('--leases', 'also publish the names that DHCP clients chose')
     .option('--force', 'remove records even if they are more than 20% of all')
+    .option('--carry-over <cluster-uuid>', 'use the state for this restored cluster', nonEmpty)
+    .option(
+      '--forget-zone <name>',
+      'accept that the server no longer has this zone; repeatable',
+      addZone,
+    )
     .option('--watch', 'keep running; --adopt and --force then apply only to the first comparison')
     .option('--metrics-file <file>', "write metrics for Prometheus's node_exporter", nonEmpty)
   return command.action(async (zones: string[], flags: Flags) => {
@@ -48,6 +56,9 @@ export function pushCommand(io: ProcessIo): Command {
     await runPush(context, io, {
       zones,
       identity,
+      isDryRun: flags.dryRun === true,
+      carryOver: flags.carryOver?.toLowerCase() ?? null,
+      forgottenZones: flags.forgetZone ?? [],
       server: flags.to,
       stateDirectory: flags.state,
       metricsFile: flags.dryRun ? null : (flags.metricsFile ?? null),
@@ -59,16 +70,22 @@ export function pushCommand(io: ProcessIo): Command {
   })
 }
 
-/** @returns null for a dry run, which signs nothing */
+/** @returns null for a dry run without a credential */
 function identityOf({ keyFile, keytab, principal, dryRun }: Flags): Identity | null {
   if (keyFile !== undefined && (keytab ?? principal) !== undefined)
     throw new UsageError('give either --key-file, or --keytab and --principal, but not both')
   if ((keytab === undefined) !== (principal === undefined))
     throw new UsageError('--keytab and --principal must be given together')
-  if (dryRun) return null
   if (keyFile !== undefined) return { keyFile }
   if (keytab !== undefined && principal !== undefined) return { keytab, principal }
+  if (dryRun) return null
   throw new UsageError('give --key-file for TSIG, or --keytab and --principal for Kerberos')
+}
+
+function addZone(text: string, earlier: readonly string[] = []): string[] {
+  const name = text.toLowerCase().replace(/\.$/, '')
+  if (!HOST_NAME.test(name)) refuseArgument('A zone name is needed, such as 1.10.in-addr.arpa.')
+  return [...earlier, name]
 }
 
 function parseServer(text: string): Server {

@@ -3,6 +3,7 @@
 import { Type } from '@sinclair/typebox'
 import { PUBLISHERS_MAX } from '../../../../ledger/index.js'
 import {
+  NAMESAKES_READ_MAX,
   type NameSets as NameRow,
   PAGE_START_PATTERN,
   POSITION_PATTERN,
@@ -59,7 +60,7 @@ const NameSets = view<NameRow>('NameSets', {
   ],
   complete: [
     Type.Boolean({
-      description: `False if over ${PUBLISHERS_MAX} allocations have the host name, so that values may be missing.`,
+      description: `False if the zone has over ${PUBLISHERS_MAX} addresses under the name, or over ${NAMESAKES_READ_MAX} allocations anywhere have the host name, so that values may be missing.`,
     }),
     ({ isComplete }) => isComplete,
   ],
@@ -120,7 +121,8 @@ const listRecordSetChanges = defineRoute({
   query: Type.Object({
     zones: Type.String({
       minLength: 1,
-      description: 'Zone names, separated by commas.',
+      description:
+        'Zone names, separated by commas. A CIDR stands for the reverse zones that cover it.',
       examples: ['lab.example'],
     }),
     since: Type.Optional(

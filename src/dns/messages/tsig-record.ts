@@ -1,6 +1,6 @@
 // Reads and writes the TSIG record at the end of a message (RFC 8945 §4.2), which dns-packet does not know.
 import { nameBytesOf } from '../../ledger/index.js'
-import { Cursor } from '../cursor.js'
+import { Cursor } from './cursor.js'
 
 export const HEADER_BYTES = 12
 const ADDITIONAL_COUNT_AT = 10

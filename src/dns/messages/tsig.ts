@@ -30,6 +30,8 @@ const hashes = Object.entries({ sha1: 20, sha224: 28, sha256: 32, sha384: 48, sh
   ([name, macBytes]) => ({ algorithm: wireName(`hmac-${name}`), name, macBytes }),
 )
 const hashOf = (algorithm: Buffer) => hashes.find(hash => hash.algorithm.equals(algorithm))
+/** The push signs with whatever key its server has, so it alone can still use MD5. */
+const MD5_ALGORITHM = wireName('hmac-md5.sig-alg.reg.int')
 /** How far the two clocks may differ. */
 const FUDGE_SECONDS = 300
 const NOTHING = Buffer.alloc(0)
@@ -42,6 +44,20 @@ export function hasImpossibleMac({ algorithm, mac }: Tsig): boolean {
 
 export function hasKnownAlgorithm({ algorithm }: Tsig): boolean {
   return hashOf(algorithm) !== undefined
+}
+
+/** @param name as in a key statement of BIND, such as `hmac-sha256` @returns null if `signRequest` cannot use it */
+export function signingAlgorithmOf(name: string): Buffer | null {
+  // A suffix such as -128 allows a truncated MAC, and a whole one is always accepted.
+  const [, hash] = /^hmac-(\w+)(-\d+|\.sig-alg\.reg\.int\.?)?$/.exec(name.toLowerCase()) ?? []
+  if (hash === 'md5') return MD5_ALGORITHM
+  return hashes.find(known => known.name === hash)?.algorithm ?? null
+}
+
+/** The error that a server reports in the record of its answer; null if there is none. */
+export function tsigErrorNameOf({ error }: Tsig): string | null {
+  if (error === 0) return null
+  return Object.entries(errors).find(([, code]) => code === error)?.[0] ?? `error ${error}`
 }
 
 /**
@@ -125,7 +141,8 @@ function macOf(
   message: Buffer,
   variables: Buffer,
 ): Buffer {
-  const hmac = createHmac(hashOf(algorithm)?.name ?? '', key.secret)
+  const hash = algorithm.equals(MD5_ALGORITHM) ? 'md5' : hashOf(algorithm)?.name
+  const hmac = createHmac(hash ?? '', key.secret)
   if (previous !== null) hmac.update(sized(previous))
   return hmac.update(message).update(variables).digest()
 }
