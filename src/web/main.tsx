@@ -16,6 +16,7 @@ import { QueryClientProvider } from '@tanstack/react-query'
 import { createRoot } from 'react-dom/client'
 import { queryClient } from './api/client'
 import { App } from './frame/App'
+import { showUnhandledRejections } from './frame/unhandled-errors'
 import { savedFolding, topQuery } from './networks/tree/folding'
 import { childrenQuery, isNetworkId, prefetchTree } from './networks/tree/tree-query'
 import { loadLanguage, preferredLanguage } from './ui/i18n'
@@ -28,6 +29,7 @@ const networkId = path.replace(/^networks\/?/, '')
 if (networkId === '') void prefetchTree(topQuery(savedFolding.get()))
 else if (isNetworkId(networkId)) void prefetchTree(childrenQuery(networkId))
 await loadLanguage(preferredLanguage())
+showUnhandledRejections()
 createRoot(document.getElementById('page') as HTMLElement).render(
   // Mantine's variables are in mantine.css, because an injected style element would need a CSP exception.
   <MantineProvider

@@ -58,8 +58,8 @@ export type CallOptions = {
   readonly action?: Action | undefined
   /** For requests that manage the session itself: a 401 goes to the caller instead of prompting for sign-in. */
   readonly isSessionRequest?: boolean
-  /** Apply only if the resource is still at this revision. */
-  readonly ifMatch?: number
+  /** Apply only if the resource is still at this revision. Null says that it has no revision. */
+  readonly ifMatch?: number | null
   /** Do not retry on 502, 503 or 504. */
   readonly skipsRetry?: boolean
   /** What to say, instead of retrying, once the node has waited in vain for a majority. */
@@ -156,7 +156,7 @@ const isChange = ({ method, query }: Checked): boolean => method !== 'GET' && !q
 
 export function requestInitOf(
   { method, body }: Checked,
-  ifMatch: number | undefined,
+  ifMatch: number | null | undefined,
 ): RequestInit & { readonly headers: Record<string, string> } {
   const headers: Record<string, string> = { Accept: 'application/json' }
   // The browser sets the Content-Type for FormData.
@@ -164,7 +164,7 @@ export function requestInitOf(
   if (body !== undefined && !isForm) headers['Content-Type'] = 'application/json'
   // The browser's language may not be the console's, which words refusals itself.
   if (method !== 'GET') headers['Accept-Language'] = 'en'
-  if (ifMatch !== undefined) headers['If-Match'] = `"${ifMatch}"`
+  if (typeof ifMatch === 'number') headers['If-Match'] = `"${ifMatch}"`
   if (performance.now() - lastInputAt > IDLE_MS) headers['IPAM-Background'] = 'true'
   const content = body === undefined ? {} : { body: isForm ? body : JSON.stringify(body) }
   return { method, headers, credentials: 'same-origin', ...content }

@@ -1,5 +1,6 @@
 // Asks the node what it would answer to a write, by sending the same request under `/dry-run`.
-import { requestInitOf } from './call'
+import { t } from '../ui/i18n'
+import { askForSignIn, requestInitOf } from './call'
 import { loadWording, type Refusal, refusalOf } from './refusal'
 import { urlOf, type Write } from './request'
 import { distinct, type Warning } from './warnings'
@@ -13,7 +14,12 @@ export type Preview = {
 
 export const EMPTY_PREVIEW: Preview = { warnings: [] }
 
-/** How long a preview may delay its write. After that, the write's own answer brings the warnings. */
+/** The lack of a preview is a warning like the node's own, so that no caller can take it for "no warnings". */
+const missingPreview = (): Preview => ({
+  warnings: [{ code: 'no-preview', message: t('noPreview') }],
+})
+
+/** How long the user waits for a preview before being asked whether to go on without it. */
 const PATIENCE_MS = 3_000
 
 /** A release that does not know the prefix answers `no-such-path`. */
@@ -22,7 +28,7 @@ const NO_PREVIEW_REASONS = new Set(['no-dry-run', 'no-such-path'])
 const TEMPORARY_STATUSES = new Set([401, 408, 429])
 
 /**
- * Never fails: a preview that cannot be had is empty, so that it stops nobody.
+ * Never fails: a preview that cannot be had has a warning that says so.
  * @param writes must not depend on each other, because each is judged against the current state
  */
 export async function previewOf(writes: readonly Write[], signal?: AbortSignal): Promise<Preview> {
@@ -39,24 +45,26 @@ export async function previewOf(writes: readonly Write[], signal?: AbortSignal):
 
 /** As `previewOf`, for a caller that also needs the answer. */
 export const previewOfOne = (write: Write, signal?: AbortSignal): Promise<Preview> =>
-  ask(write, signal).catch(() => EMPTY_PREVIEW)
+  ask(write, signal).catch(missingPreview)
 
-/** @returns the preview, or an empty one if it takes too long */
+/** @returns the preview, or the warning that there is none if it takes too long */
 export const withinPatience = (preview: Promise<Preview>): Promise<Preview> =>
   Promise.race([
     preview,
-    new Promise<Preview>(done => setTimeout(done, PATIENCE_MS, EMPTY_PREVIEW)),
+    new Promise<Preview>(done => setTimeout(done, PATIENCE_MS, missingPreview())),
   ])
 
-/** Unlike `call`, this neither retries, nor prompts for sign-in, nor reports on the connection. */
+/** Unlike `call`, this neither retries nor reports on the connection. */
 async function ask({ ifMatch, ...write }: Write, signal?: AbortSignal): Promise<Preview> {
   const url = urlOf({ ...write, path: `/dry-run${write.path}` })
   const response = await fetch(url, { ...requestInitOf(write, ifMatch), signal: signal ?? null })
+  if (response.status === 401 && (await askForSignIn()))
+    return ask({ ...write, ifMatch: ifMatch ?? null }, signal)
   const body = await response.json()
   if (response.ok) return { warnings: body.warnings ?? [], answer: body }
   return isRefusalOfWrite(response)
     ? { warnings: [], refusal: await refusalOf(response, body) }
-    : EMPTY_PREVIEW
+    : missingPreview()
 }
 
 function isRefusalOfWrite({ status, headers }: Response): boolean {

@@ -57,7 +57,7 @@ export type Target = Pick<ApiRequest, 'path' | 'params' | 'query'>
 export type Checked = Target & { readonly method: Method; readonly body?: object | undefined }
 
 /** A request to preview, with the revision that it is sent with, if any. */
-export type Write = Checked & { readonly ifMatch?: number }
+export type Write = Checked & { readonly ifMatch?: number | null }
 
 /** Relative, because the console may be served under any path prefix. */
 export const apiBase = new URL('../', document.baseURI)

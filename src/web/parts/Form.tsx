@@ -15,7 +15,7 @@ import { usePreview, type WritesOf } from './usePreview'
 /** Returns the trimmed value of the named field. */
 export type FieldReader = (name: string) => string
 
-type Props = {
+export type FormProps = {
   /**
    * Handles the submission. If it throws a Refusal (an error response), the form shows the message.
    * @param signal aborted by Cancel
@@ -28,7 +28,9 @@ type Props = {
   /** What `send` would send. The form then shows the node's warnings or refusal before it is confirmed. */
   readonly preview?: WritesOf | undefined
   /** Is given the fields as the form first shows them, to tell later which of them the user has changed. */
-  readonly onOpen?: (readField: FieldReader) => void
+  readonly onOpen?: (readField: FieldReader, form: HTMLFormElement) => void
+  /** Says why the form cannot succeed, in place of any refusal. */
+  readonly problem?: string | undefined
   /** The submit button's label. */
   readonly button: ReactNode
   readonly onCancel?: () => void
@@ -38,14 +40,14 @@ type Props = {
   readonly children: ReactNode
 }
 
-export function Form(props: Props): ReactNode {
-  const { send, preview, button, onCancel, className, others, children } = props
+export function Form(props: FormProps): ReactNode {
+  const { send, preview, problem, button, onCancel, className, others, children } = props
   const form = useRef<HTMLFormElement>(null)
   const onOpen = useRef(props.onOpen)
   useEffect(() => {
     if (!onOpen.current || !form.current) return
     const data = new FormData(form.current)
-    onOpen.current(name => textOf(data, name))
+    onOpen.current(name => textOf(data, name), form.current)
   }, [])
   // Only `run` is used, which takes its own task, so the hook's default task is empty.
   const { refusal: lastRefusal, isBusy, run, cancel: withdraw } = useSubmit(async () => {})
@@ -65,13 +67,14 @@ export function Form(props: Props): ReactNode {
     onCancel?.()
   }
   const fieldError = fieldErrorOf(refusal, form.current)
+  const message = problem ?? (fieldError ? undefined : refusal?.message)
   return (
     <form ref={form} className={className ?? 'edit'} onSubmit={submit} onChange={onChange}>
       <FieldErrorContext value={fieldError}>{children}</FieldErrorContext>
       <PreviewWarnings warnings={shown.warnings} />
-      {refusal && !fieldError && (
+      {message && (
         <p className="wrong-word" role="alert">
-          {refusal.message}
+          {message}
         </p>
       )}
       <FormButtons action={button} isBusy={isBusy} onCancel={onCancel && cancel}>

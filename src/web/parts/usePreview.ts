@@ -8,13 +8,13 @@ import { textOf } from '../ui/Form'
 import type { FieldReader } from './Form'
 
 /** The requests that a form would send with its current fields. */
-export type WritesOf = (readField: FieldReader) => Write | readonly Write[]
+export type WritesOf = (readField: FieldReader, form: HTMLFormElement) => Write | readonly Write[]
 
 type Asked = {
   /** The requests as JSON. */
   readonly key: string
   readonly aborting: AbortController
-  readonly answer: Promise<Preview>
+  answer: Promise<Preview>
 }
 
 type PreviewState = {
@@ -38,7 +38,7 @@ export function usePreview(
   const currentWrites = (): readonly Write[] => {
     if (!writesOf || !form.current?.matches(':valid')) return []
     const data = new FormData(form.current)
-    return [writesOf(name => textOf(data, name))].flat()
+    return [writesOf(name => textOf(data, name), form.current)].flat()
   }
   const forget = (): void => {
     asked.current?.aborting.abort()
@@ -51,10 +51,16 @@ export function usePreview(
     forget()
     const aborting = new AbortController()
     const preview = previewOf(writes, aborting.signal)
-    // An answer that comes too late to hold the form back is still worth showing.
-    void preview.then(answer => aborting.signal.aborted || setShown(answer))
-    asked.current = { key, aborting, answer: withinPatience(preview) }
-    return asked.current.answer
+    const question: Asked = { key, aborting, answer: withinPatience(preview) }
+    const show = (answer: Preview): void => {
+      if (aborting.signal.aborted) return
+      question.answer = Promise.resolve(answer)
+      setShown(answer)
+    }
+    // A late answer replaces the warning that there is none.
+    void question.answer.then(show).then(() => preview.then(show))
+    asked.current = question
+    return question.answer
   }
   useEffect(() => {
     if (!writesOf || isBusy) return
@@ -72,6 +78,8 @@ export function usePreview(
     },
     confirms: async () => {
       const preview = await keepingSubmission(() => ask(currentWrites()))
+      // The write itself reports a conflict, so that its form can offer to save again.
+      if (preview.refusal?.status === 412) return true
       const isSilent = !preview.refusal && preview.warnings.length === 0
       if (!isSilent && preview !== shown) return false
       // A refusal that was shown stops nothing: its cause may be gone, and the node decides again.
