@@ -34,10 +34,13 @@ type Props = {
 }
 
 export function AddressList({ network, listed, selected, isScanned = false }: Props): ReactNode {
-  const { items = noItems, error, loadMore } = listed
-  const allocationIds = useChangeable(
-    useMemo(() => items.flatMap(({ holder }) => holder?.record?.allocation ?? []), [items]),
+  const { items = noItems, error, loadMore, matches } = listed
+  const listedIds = useMemo(
+    () => items.flatMap(({ holder }) => holder?.record?.allocation ?? []),
+    [items],
   )
+  const allocationIds = useChangeable(listedIds)
+  const hasMore = loadMore !== undefined
   // The address column fits the longest end of a span; a longer span breaks at its dash.
   const charsMax = useMemo(
     () =>
@@ -79,7 +82,12 @@ export function AddressList({ network, listed, selected, isScanned = false }: Pr
         {(['address', 'name', 'mac', 'until'] as const).map(name => (
           <span key={name}>
             {name === 'address' && (
-              <SelectAllBox kind="address" ids={allocationIds} name={t('addresses')} />
+              <SelectAllBox
+                kind="address"
+                ids={allocationIds}
+                name={t('addresses')}
+                hasMore={hasMore}
+              />
             )}
             {t(name)}
           </span>
@@ -111,7 +119,11 @@ export function AddressList({ network, listed, selected, isScanned = false }: Pr
           <p className="nothing">{t('noMatchingAddresses')}</p>
         )}
       </div>
-      <SelectionBar kind="address" />
+      <SelectionBar
+        kind="address"
+        listing={{ filter: matches.key, ids: listedIds }}
+        matches={hasMore ? matches : undefined}
+      />
     </section>
   )
 }

@@ -2,6 +2,8 @@
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { useDeferredValue, useMemo } from 'react'
 import { call } from '../api/call'
+import type { Matches } from '../bulk/SelectAllMatches'
+import { ROWS_MAX } from '../bulk/selection'
 import type { TreeNode } from '../networks/tree/tree'
 import { filterPredicate } from './filter'
 import { type NamedRange, type Span, spanOf } from './ranges/ranges'
@@ -17,6 +19,7 @@ export type Listed = {
   readonly error: Error | null
   /** undefined at the end of the list. */
   readonly loadMore: (() => void) | undefined
+  readonly matches: Matches
 }
 type Filter = { readonly state: Exclude<AddressState, 'edge'> | undefined; readonly filter: string }
 
@@ -26,18 +29,19 @@ export function useAddressList(
   { state, filter }: Filter,
 ): Listed {
   const q = useDeferredValue(filter.trim())
+  const readPage = (from: string, signal: AbortSignal) =>
+    call(
+      {
+        method: 'GET',
+        path: '/api/v1/networks/{id}/address-list',
+        params: { id: network.id },
+        query: { q, limit: PAGE_ROWS, state, from: from || undefined },
+      },
+      { signal },
+    )
   const { data, error, hasNextPage, isFetching, fetchNextPage } = useInfiniteQuery({
     queryKey: ['addresses', network.id, 'list', q, state],
-    queryFn: ({ signal, pageParam: from }) =>
-      call(
-        {
-          method: 'GET',
-          path: '/api/v1/networks/{id}/address-list',
-          params: { id: network.id },
-          query: { q, limit: PAGE_ROWS, state, from: from || undefined },
-        },
-        { signal },
-      ),
+    queryFn: ({ signal, pageParam: from }) => readPage(from, signal),
     initialPageParam: '',
     getNextPageParam: ({ next }) => next,
     placeholderData: before => before,
@@ -63,7 +67,21 @@ export function useAddressList(
   const loadMore = (): void => {
     if (!isFetching && !error) void fetchNextPage()
   }
-  return { items, error, loadMore: hasNextPage ? loadMore : undefined }
+  const readMatches: Matches['read'] = async signal => {
+    const ids = new Set<string>()
+    for (let from: string | null = ''; from !== null && ids.size <= ROWS_MAX;) {
+      const page = await readPage(from, signal)
+      for (const { allocation } of page.taken) if (allocation) ids.add(allocation)
+      from = page.next
+    }
+    return { ids: [...ids], count: ids.size }
+  }
+  return {
+    items,
+    error,
+    loadMore: hasNextPage ? loadMore : undefined,
+    matches: { key: JSON.stringify([q, state]), count: undefined, read: readMatches },
+  }
 }
 
 const isNamed = ({ record }: NamedRange, text: string): boolean =>

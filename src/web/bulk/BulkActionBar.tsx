@@ -1,6 +1,6 @@
 // The bulk action bar below a list. Hidden while no rows are selected.
 import { ActionIcon, Button } from '@mantine/core'
-import { type ReactNode, useEffect, useState } from 'react'
+import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { MoveSeveralButton } from '../addresses/MoveButton'
 import { Icon } from '../ui/Icon'
 import { t } from '../ui/i18n'
@@ -19,8 +19,23 @@ export function BulkActionBar({ kind, matches }: Props): ReactNode {
   const selection = useSelection()
   const [isEditing, setEditing] = useState(false)
   const [isAsking, setAsking] = useState(false)
-  // Clear the selection on unmount, so it does not carry over to another list.
-  useEffect(() => clearSelection, [])
+  const isFormOpen = isEditing || isAsking
+  const closeForm = (): void => {
+    setEditing(false)
+    setAsking(false)
+  }
+  const bar = useRef<HTMLElement>(null)
+  // The button that had the focus is gone, and without the focus the next Escape would leave the page.
+  useEffect(() => {
+    if (!isFormOpen && document.activeElement === document.body) bar.current?.focus()
+  }, [isFormOpen])
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape' || event.defaultPrevented) return
+    // The page's own Escape would leave the network.
+    event.preventDefault()
+    if (isFormOpen) closeForm()
+    else clearSelection()
+  }
   const ids = [...(selection.kind === kind ? selection.ids : [])]
   const n = ids.length
   if (job?.kind === kind)
@@ -31,20 +46,17 @@ export function BulkActionBar({ kind, matches }: Props): ReactNode {
     )
   if (n === 0) return null
   const { leftOut } = selection
-  const offersMatches = matches && leftOut === undefined && matches.count > n
+  const offersMatches = matches && leftOut === undefined && (matches.count ?? Infinity) > n
   const releasable = kind === 'address' ? ids.filter(id => !isReservation(id)) : []
   // Hosts are moved either all or not at all.
   const fitsOneTransaction = releasable.length <= STEPS_MAX
-  const isFormOpen = isEditing || isAsking
-  const closeForm = (): void => {
-    setEditing(false)
-    setAsking(false)
-  }
   return (
     <section
       className="many"
       aria-label={t('selection')}
-      onKeyDown={event => event.key === 'Escape' && (isFormOpen ? closeForm() : clearSelection())}
+      ref={bar}
+      tabIndex={-1}
+      onKeyDown={onKeyDown}
     >
       {isEditing && <BulkEditForm selection={selection} onClose={closeForm} />}
       {isAsking && (
@@ -71,6 +83,9 @@ export function BulkActionBar({ kind, matches }: Props): ReactNode {
         <ActionIcon aria-label={t('deselect')} onClick={clearSelection}>
           <Icon name="cross" />
         </ActionIcon>
+        {offersMatches && matches.count === undefined && (
+          <span className="quiet">{t('bulkMoreMatch')}</span>
+        )}
         {leftOut ? <span className="quiet">{t('bulkLeftOut', { n: leftOut })}</span> : null}
       </div>
     </section>

@@ -1,7 +1,7 @@
 // Shows what a bulk edit would change, and asks for confirmation.
 
 import { Button } from '@mantine/core'
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react'
 import { isLabelRemoval, statusText } from '../networks/labels'
 import { t } from '../ui/i18n'
 import { Unbroken } from '../ui/Unbroken'
@@ -28,8 +28,15 @@ export function EditPreview({ kind, plan, onConfirm, onBack }: Props): ReactNode
   const columns = [...fields[kind], ['tags', 'tags'] as const].filter(([name]) =>
     changes.some(({ after }) => name in after),
   )
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape') return
+    // Only the preview closes, and the form keeps what was typed.
+    event.preventDefault()
+    onBack()
+  }
   return (
-    <div className="many-step">
+    // biome-ignore lint/a11y/noStaticElementInteractions: handles Escape for all that it contains
+    <div className="many-step" tabIndex={-1} onKeyDown={onKeyDown}>
       <p ref={summary} tabIndex={-1}>
         <b>{t('bulkWillChange', { done: n, total: n + sameCount + goneCount })}</b>{' '}
         {sameCount > 0 && t('bulkAlready', { n: sameCount })}{' '}

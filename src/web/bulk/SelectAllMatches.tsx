@@ -11,7 +11,8 @@ import { type Kind, ROWS_MAX, selectAll } from './selection'
 export type Matches = {
   /** Identifies the filter. */
   readonly key: string
-  readonly count: number
+  /** undefined if the node does not count them. */
+  readonly count: number | undefined
   /** Reads the matches anew. It may leave out the ids if `count` exceeds ROWS_MAX, and those that nobody can edit. */
   readonly read: (signal: AbortSignal) => Promise<{ ids: readonly string[]; count: number }>
 }
@@ -39,7 +40,9 @@ export function SelectAllMatches({ kind, matches }: Props): ReactNode {
   return (
     <>
       <Button variant="default" aria-busy={isPending} onClick={() => isPending || mutate()}>
-        {t('bulkSelectAll', { n: matches.count })}
+        {matches.count === undefined
+          ? t('bulkSelectEvery')
+          : t('bulkSelectAll', { n: matches.count })}
         {isPending && ' …'}
       </Button>
       {error && (

@@ -1,9 +1,18 @@
 import './many.css'
 import { Checkbox } from '@mantine/core'
 import { lazy, type MouseEvent, type ReactNode, Suspense } from 'react'
+import { t } from '../ui/i18n'
 import { currentJob } from './current-job'
 import type { Matches } from './SelectAllMatches'
-import { clearSelection, type Kind, selectAll, toggle, useSelection } from './selection'
+import {
+  clearSelection,
+  type Kind,
+  type Listing,
+  selectAll,
+  toggle,
+  useSelection,
+  useSelectionWithin,
+} from './selection'
 
 type Props = {
   readonly kind: Kind
@@ -38,21 +47,24 @@ type AllProps = {
   readonly ids: readonly string[]
   /** The label for screen readers. */
   readonly name: string
+  /** Whether the list has more rows than are loaded. */
+  readonly hasMore: boolean
 }
 
-/** The header checkbox, which selects all listed rows. */
-export function SelectAllBox({ kind, ids, name }: AllProps): ReactNode {
-  const { kind: selectedKind, ids: selected } = useSelection()
+/** The header checkbox, which selects the loaded rows. It looks complete only if no match is left. */
+export function SelectAllBox({ kind, ids, name, hasMore }: AllProps): ReactNode {
+  const { kind: selectedKind, ids: selected, leftOut } = useSelection()
   if (ids.length === 0) return null
-  const selectedCount = selectedKind === kind ? selected.size : 0
-  const isAll = selectedCount >= ids.length
+  const hasSelection = selectedKind === kind && selected.size > 0
+  const hasAllLoaded = hasSelection && ids.every(id => selected.has(id))
+  const isAll = hasAllLoaded && (!hasMore || leftOut !== undefined)
   return (
     <Checkbox
       className="select-box used"
-      aria-label={name}
+      aria-label={hasMore ? t('tableSelectLoaded', { n: ids.length }) : name}
       checked={isAll}
-      indeterminate={selectedCount > 0 && !isAll}
-      onChange={() => (isAll ? clearSelection() : selectAll(kind, ids))}
+      indeterminate={hasSelection && !isAll}
+      onChange={() => (hasAllLoaded ? clearSelection() : selectAll(kind, ids))}
     />
   )
 }
@@ -63,12 +75,14 @@ const BulkActionBar = lazy(async () => ({
 
 type BarProps = {
   readonly kind: Kind
+  readonly listing?: Listing
   /** Given if the list has matches that are not loaded. */
   readonly matches?: Matches | undefined
 }
 
-/** Lazily loads the bulk action bar once a row is selected. */
-export function SelectionBar({ kind, matches }: BarProps): ReactNode {
+/** Keeps the selection within the list, and lazily loads the bulk action bar once a row is selected. */
+export function SelectionBar({ kind, listing, matches }: BarProps): ReactNode {
+  useSelectionWithin(kind, listing)
   const selection = useSelection()
   const hasJob = currentJob.use()?.kind === kind
   const hasSelection = selection.kind === kind && selection.ids.size > 0

@@ -1,4 +1,6 @@
-// The rows selected in a list: either networks or addresses, never both.
+// The rows selected in a list: either networks or addresses, never both. An action must not reach a row that the
+// user cannot find in the list, so such rows stay selected only if the user has chosen all matches of the filter.
+import { useEffect, useLayoutEffect } from 'react'
 import { makeStore } from '../api/store'
 
 export type Kind = 'network' | 'address'
@@ -6,11 +8,11 @@ export type Selection = {
   readonly kind: Kind
   /** Ids of networks, or of allocations and reservations. */
   readonly ids: ReadonlySet<string>
-  /** Only if all matches of a filter were selected: how many of them the user cannot change. */
+  /** Only if all matches of the current filter were selected: how many of them the user cannot change. */
   readonly leftOut?: number | undefined
 }
 
-/** The most matches that can be selected at once. A preview reads each of them with a request of its own. */
+/** The most matches that can be selected at once. */
 export const ROWS_MAX = 5000
 
 export const isReservation = (id: string): boolean => id.startsWith('reservation-')
@@ -38,9 +40,42 @@ export function toggle(kind: Kind, id: string, order?: readonly string[]): void 
       ids.add(rowId)
   else if (!ids.delete(id)) ids.add(id)
   lastToggled = id
-  selection.set({ kind, ids })
+  const keepsMatches = before.kind === kind && before.ids.size > 0
+  selection.set({ kind, ids, leftOut: keepsMatches ? before.leftOut : undefined })
 }
 
 export function selectAll(kind: Kind, ids: readonly string[], leftOut?: number): void {
   selection.set({ kind, ids: new Set(ids), leftOut })
+}
+
+/** What a list shows. */
+export type Listing = {
+  /** Identifies the filter. */
+  readonly filter: string
+  /** The rows that the user can scroll to, without those that are filtered out, collapsed or not loaded. */
+  readonly ids: readonly string[]
+}
+
+/** Drops rows from the selection when they leave the list, and all of them when the list is unmounted. */
+export function useSelectionWithin(kind: Kind, listing: Listing | undefined): void {
+  const current = useSelection()
+  const { filter, ids: listed } = listing ?? {}
+  // These are layout effects, so that no click can act on the earlier selection.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the matches were those of the previous filter
+  useLayoutEffect(() => {
+    const { kind: selectedKind, ids, leftOut } = selection.get()
+    if (selectedKind === kind && leftOut !== undefined) selection.set({ kind, ids })
+  }, [kind, filter])
+  useLayoutEffect(() => {
+    const isTicked = current.kind === kind && current.ids.size > 0 && current.leftOut === undefined
+    if (!listed || !isTicked) return
+    const ids = new Set(listed.filter(id => current.ids.has(id)))
+    if (ids.size < current.ids.size) selection.set({ kind, ids })
+  }, [kind, listed, current])
+  useEffect(
+    () => () => {
+      if (selection.get().kind === kind) clearSelection()
+    },
+    [kind],
+  )
 }

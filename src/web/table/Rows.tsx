@@ -55,6 +55,7 @@ export function Rows({ rows, total, columns, sort, isStale, loadMore }: Props): 
                   <SelectAllBox
                     kind="address"
                     ids={ids}
+                    hasMore={rows.length < total}
                     name={t('tableSelectLoaded', { n: ids.length })}
                   />
                 )}

@@ -19,7 +19,7 @@ import { Loading } from '../ui/Loading'
 import { CopyListUrl } from './CopyListUrl'
 import { allColumns, type Column, type Row, shownNames } from './columns'
 import { Filters } from './Filters'
-import { readMatches } from './matches'
+import { isEditable, readMatches } from './matches'
 import { Rows } from './Rows'
 import { type LoadedPages, type Question, urgencyForTable } from './table-changes'
 import { changeView, filterNames, useView, type View } from './view'
@@ -56,7 +56,8 @@ export function TablePage(): ReactNode {
     const all = list.data?.pages.flatMap(page => page.addresses) ?? []
     return [...new Map(all.map(row => [row.id, row])).values()]
   }, [list.data])
-  // biome-ignore lint/correctness/useExhaustiveDependencies: rows that another view hides must not stay selected
+  const ids = useMemo(() => rows.filter(isEditable).map(({ id }) => id), [rows])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another view starts without a selection
   useEffect(clearSelection, [questionKey])
   // A change beyond the loaded rows alters only the total, so the total of a long table has a query of its own.
   const counted = useData(
@@ -123,7 +124,11 @@ export function TablePage(): ReactNode {
           </Button>
         </p>
       )}
-      <SelectionBar kind="address" matches={list.hasNextPage ? matches : undefined} />
+      <SelectionBar
+        kind="address"
+        listing={{ filter: questionKey, ids }}
+        matches={list.hasNextPage ? matches : undefined}
+      />
     </div>
   )
 }
