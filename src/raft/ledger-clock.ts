@@ -75,6 +75,7 @@ export class LedgerClock {
   /** A timestamp and the elapsed time at which it was valid. Later timestamps are extrapolated from it. */
   #anchor: { readonly stampMs: number; readonly atMs: number }
   #lastIndex: number
+  #lastEntryMs: number
   /** The last entry was read from disk, so its age is unknown. */
   #isFromDisk = true
   #leadership: Omit<ClockReading, 'differenceMs' | 'outages' | 'isSettled'> | null = null
@@ -91,6 +92,7 @@ export class LedgerClock {
     this.#elapsed = new ElapsedTime(clock)
     const { index, timeMs } = core.lastEntry
     this.#lastIndex = index
+    this.#lastEntryMs = timeMs
     this.#lastTickMs = this.#elapsed.nowMs()
     this.#lastTurnMs = this.#lastTickMs
     this.#anchor = { stampMs: timeMs, atMs: this.#lastTickMs }
@@ -116,13 +118,15 @@ export class LedgerClock {
     } else {
       this.#leadership = null
       this.#tiedSinceMs = null
-      if (index !== this.#lastIndex) {
+      // An election's entry repeats the previous timestamp, which says nothing about the time now.
+      if (index !== this.#lastIndex && timeMs !== this.#lastEntryMs) {
         const atMs = this.#elapsed.nowMs()
         this.#anchor = { stampMs: timeMs + this.#ageMs(timeMs, atMs), atMs }
         this.#isFromDisk = false
       }
     }
     this.#lastIndex = index
+    this.#lastEntryMs = timeMs
   }
 
   #detectPause(): void {

@@ -167,3 +167,31 @@ t.test('when all clocks jump, back or ahead, entry timestamps do not jump', asyn
     )
   }
 })
+
+t.test('elections that follow each other do not set the time back', async t => {
+  for (const losesQuorum of [false, true]) {
+    const cluster = await new RaftCluster().start()
+    const first = await cluster.leader()
+    first.propose('before')
+    await cluster.waitUntilApplied('before')
+    const absent = losesQuorum ? cluster.followersOf(first) : []
+    for (const node of absent) node.crash()
+    await cluster.clock.run(40_000)
+    for (const node of absent) await node.start()
+    for (let transfers = 0; transfers < 2; transfers++) {
+      const leader = await cluster.leader()
+      await cluster.clock.run(100)
+      leader.driver.transferLeadership((leader.nodeId % 3) + 1)
+      await cluster.leader(leader.driver.status().term)
+    }
+    const last = await cluster.leader()
+    await cluster.clock.run(100)
+    last.propose('after')
+    await cluster.waitUntilApplied('after')
+    const lagMs = SIM_EPOCH_MS + cluster.clock.nowMs - (last.state.commands.at(-1)?.timeMs ?? 0)
+    t.ok(
+      Math.abs(lagMs) < 1_000,
+      `${lagMs} ms behind, ${losesQuorum ? 'after' : 'without'} an outage`,
+    )
+  }
+})
