@@ -21,6 +21,8 @@ import { rateLimitAddress } from './rate-limit-address.js'
 import { hasProvider, isSessionOver, lowerCase, mayUseStoredPassword } from './stored-password.js'
 import { callerOfWorkload } from './workloads.js'
 
+const MINUTE_MS = 60_000
+
 export type TokenFault = AuthenticationFailure['code']
 
 export type SignInRefusal =
@@ -222,36 +224,49 @@ async function withinLimits<Result>(
   const result = await check()
   requireBelowLimits(access, attempt)
   if (result !== null) return result
-  if ((await countFailure(access, attempt)) > access.service.options.login.failuresMax)
+  const { failuresMax, windowMs } = access.service.options.login
+  if ((await countFailure(access, attempt)) > failuresMax)
     throw new ServiceRefused({
       code: 'too-many-attempts',
-      waitMs: access.service.options.login.windowMs,
+      waitMs: Math.max(windowMs, waitMsOf(access, attempt)),
     })
   return null
 }
 
+/** @throws ServiceRefused too-many-attempts */
+function requireBelowLimits(access: Access, attempt: Attempt): void {
+  const waitMs = waitMsOf(access, attempt)
+  if (waitMs > 0) throw new ServiceRefused({ code: 'too-many-attempts', waitMs })
+}
+
 /**
- * The response reveals neither whether the user exists nor which limit was hit.
- * @throws ServiceRefused too-many-attempts
+ * How long attempts are still refused, rounded up to minutes; 0 if they are not. The wait is the same whether or not
+ * the user exists.
  */
-function requireBelowLimits(access: Access, { username, user }: Attempt): void {
+function waitMsOf(access: Access, { username, user }: Attempt): number {
   const { service } = access
   const { failuresMax, windowMs, lockAfter, lockMs } = service.options.login
   const identities = access.view.reads.identities()
-  const nowMs = service.nowMs()
-  const isOverLimit = (key: string, countMax: number, withinMs: number) => {
+  const endOfLimit = (key: string, countMax: number, withinMs: number): number => {
     const failures = identities.loginFailures(key)
-    return failures !== null && failures.count >= countMax && failures.sinceMs > nowMs - withinMs
+    return failures !== null && failures.count >= countMax ? failures.sinceMs + withinMs : 0
   }
-  const isLocked =
+  const waitUntil = (endMs: number, lengthMs: number): number =>
+    Math.min(lengthMs, Math.ceil((endMs - service.nowMs()) / MINUTE_MS) * MINUTE_MS)
+  const lockEndMs =
     user === null
-      ? isOverLimit(nameKey(access, username), lockAfter, lockMs)
-      : (identities.user(user.id)?.lockedUntilMs ?? 0) > nowMs
-  if (isLocked || isOverLimit(nameAndAddressKey(access, { username, user }), failuresMax, windowMs))
-    throw new ServiceRefused({
-      code: 'too-many-attempts',
-      waitMs: access.service.options.login.windowMs,
-    })
+      ? Math.max(
+          // A node of an older release locks a name without recording when.
+          endOfLimit(nameKey(access, username), lockAfter, lockMs),
+          endOfLimit(lockKey(access, username), 1, lockMs),
+        )
+      : (identities.user(user.id)?.lockedUntilMs ?? 0)
+  const windowEndMs = endOfLimit(
+    nameAndAddressKey(access, { username, user }),
+    failuresMax,
+    windowMs,
+  )
+  return Math.max(0, waitUntil(lockEndMs, lockMs), waitUntil(windowEndMs, windowMs))
 }
 
 /** Unknown names are locked too, so a lockout does not reveal that a user exists. @returns failures in the window */
@@ -259,17 +274,18 @@ async function countFailure(access: Access, { username, user }: Attempt): Promis
   const { windowMs, lockAfter, lockMs } = access.service.options.login
   const command = { type: 'login.fail', lockAfter, lockMs } as const
   const failuresKey = nameAndAddressKey(access, { username, user })
-  const [outcome] = await Promise.all([
-    access.submitUnchecked({ ...command, userId: user?.id ?? null, failuresKey, windowMs }),
-    user === null &&
-      access.submitUnchecked({
-        ...command,
-        userId: null,
-        failuresKey: nameKey(access, username),
-        windowMs: lockMs,
-      }),
+  const count = async (userId: number | null, key: string, withinMs: number): Promise<number> => {
+    const failure = { ...command, userId, failuresKey: key, windowMs: withinMs }
+    return expectResult(resultOf(await access.submitUnchecked(failure)), 'login').failures
+  }
+  const [failures, failuresOfName] = await Promise.all([
+    count(user?.id ?? null, failuresKey, windowMs),
+    user === null ? count(null, nameKey(access, username), lockMs) : 0,
   ])
-  return expectResult(resultOf(outcome), 'login').failures
+  // An account's lock lasts from its last failure, so that of an unknown name must too.
+  if (user === null && failuresOfName >= lockAfter)
+    await count(null, lockKey(access, username), lockMs)
+  return failures
 }
 
 /**
@@ -344,4 +360,9 @@ function nameAndAddressKey(access: Access, { username, user }: Omit<Attempt, 'pa
  */
 function nameKey({ service }: Access, username: string): string {
   return service.internal.identity.sealer.digest(lowerCase(username))
+}
+
+/** The key whose first failure is the time at which an unknown name was locked. */
+function lockKey(access: Access, username: string): string {
+  return `lock ${nameKey(access, username)}`
 }

@@ -128,7 +128,10 @@ t.test(
       t.equal(statusAndCode(locked), '429 RATE_LIMITED', 'locked even for the right password')
       texts.push(`${locked.text} ${locked.headers.get('retry-after')}`)
       office.harness.gateway.timeMs = startMs + 13 * MINUTE
-      t.equal(statusAndCode(await office.login(name)), '429 RATE_LIMITED')
+      const later = await office.login(name)
+      t.equal(statusAndCode(later), '429 RATE_LIMITED')
+      const waits = [locked, later].map(({ headers }) => Number(headers.get('retry-after')) / 60)
+      t.strictSame(waits, [14, 4], 'the minutes that the lock still lasts')
       office.harness.gateway.timeMs = startMs + 17 * MINUTE
     }
     t.equal(texts[0], texts[1])
