@@ -25,7 +25,7 @@ t.test('warnings before a confirmation', { skip: noBrowser }, async t => {
     await addAlias(`alias-${host}`, host)
     return async () => ((await world.get(`api/v1/allocations/${id}`)) as { status: string }).status
   }
-  const page = await world.openAs(t, 'admin')
+  const page = await world.openAs(t, 'admin', '', { givesUpOnPreviews: true })
   const visit = (path: string) => page.goto(`${world.daemon.url}/ui/${path}`)
   const visitHost = (host: number) => visit(`networks/${lan.id}?a=10.0.0.${host}`)
   const dialog = page.getByRole('dialog')
@@ -60,10 +60,12 @@ t.test('warnings before a confirmation', { skip: noBrowser }, async t => {
     'no answer': () => {},
   }
   for (const [index, [name, answer]] of Object.entries(failures).entries())
-    await t.test(`${name} stops nobody`, async t => {
+    await t.test(`${name} is reported, and stops nobody`, async t => {
       const status = await addHost(20 + index)
       await page.route(PREVIEWS, answer)
-      await button(await askToReleaseRow(20 + index), 'Release').click()
+      const question = await askToReleaseRow(20 + index)
+      await question.getByText('The node gave no preview of this change').waitFor()
+      await button(question, 'Release').click()
       await afterwards.getByText(`alias-${20 + index}.corp.example`).waitFor()
       t.equal(await status(), 'released')
     })

@@ -1,4 +1,4 @@
-// The console sends a change without its preview after 3 s, which a node on a busy machine can exceed.
+// The console reports a preview as missing after 3 s, which a node on a busy machine can exceed.
 import type { BrowserContext } from 'playwright-core'
 
 /** The delay in src/web/api/preview.ts. Its timer is the only one with this delay that passes an argument. */

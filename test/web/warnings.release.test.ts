@@ -65,6 +65,7 @@ t.test('warnings and held addresses in the console', { skip: noBrowser }, async 
     // Without a preview, the warning follows the release.
     await page.route('**/dry-run/**', route => route.abort(), { times: 1 })
     await button(page, 'Release').click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Release' }).click()
     await warnings(page)
       .getByText(/^10\.0\.0\.10 stays held until .+ \d{4}, /)
       .waitFor()
@@ -128,6 +129,7 @@ t.test('warnings and held addresses in the console', { skip: noBrowser }, async 
     const german = await world.openAs(t, 'admin', pageOf(13), { locale: 'de-DE' })
     await german.route('**/dry-run/**', route => route.abort())
     await button(german, 'Freigeben').click()
+    await german.getByRole('dialog').getByRole('button', { name: 'Freigeben' }).click()
     const sentence = /^10\.0\.0\.13 bleibt bis \d\d\.\d\d\.\d{4}, \d\d:\d\d gesperrt/
     await warnings(german).getByText(sentence).waitFor()
     t.strictSame(await accessibilityViolations(german), [])

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import {
   type Browser,
   type BrowserContext,
+  type BrowserContextOptions,
   type Cookie,
   chromium,
   type Page,
@@ -13,6 +14,7 @@ import type { Test } from 'tap'
 import { Daemon, freePorts } from '../support/processes.js'
 import { chromiumOptions } from './browser.js'
 import { holdUndoNotices } from './hold-undo-notices.js'
+import { waitForPreviews } from './wait-for-previews.js'
 
 export { noBrowser } from './browser.js'
 
@@ -24,6 +26,11 @@ const TIMEOUT_MS = 120_000
 const UNDO_HOLD_MS = TIMEOUT_MS / 2
 
 type Body = { readonly [name: string]: unknown }
+
+type PageOptions = BrowserContextOptions & {
+  /** Whether the console reports a slow preview as missing, as it does for users. A busy machine would cause that. */
+  readonly givesUpOnPreviews?: boolean
+}
 
 /** A node, or a server in the test's own process. */
 type Served = Pick<Daemon, 'url' | 'ready'>
@@ -67,12 +74,13 @@ export class BrowserFixture<Server extends Served = Daemon> {
   }
 
   /** Opens a blank page in a new browser context, which is not signed in. */
-  async open(t: Test, options: Parameters<Browser['newContext']>[0] = {}): Promise<Page> {
+  async open(t: Test, { givesUpOnPreviews, ...options }: PageOptions = {}): Promise<Page> {
     const permissions = ['clipboard-read', 'clipboard-write']
     const context = await this.#browser.newContext({ locale: 'en-GB', permissions, ...options })
     context.setDefaultTimeout(TIMEOUT_MS)
     t.teardown(() => context.close())
     await holdUndoNotices(context, UNDO_HOLD_MS)
+    if (!givesUpOnPreviews) await waitForPreviews(context)
     const page = await context.newPage()
     page.on('pageerror', error => t.fail(`the page threw: ${error.stack}`))
     return page

@@ -130,6 +130,8 @@ function labelOf(change: Change): TextKey {
   const { action, before, after } = change
   if (otherEndOf(change) !== undefined)
     return action === 'ip_released' ? 'movedHostTo' : 'movedHostFrom'
+  // A split or merge puts the address into another network, but the host stays where it is.
+  if (action.endsWith('_moved') && before?.ip === after?.ip) return 'keptAddressInNewNetwork'
   if (action === 'reservation_created' && after?.discovered) return 'discoveredIt'
   if (action === 'ip_allocated' && after?.dhcp) return 'dhcpLeasedIt'
   if (action === 'ip_released' && isDeclined(after)) return 'dhcpDeclinedIt'

@@ -1,5 +1,7 @@
 // The HTTP client. It retries while the node is unavailable and prompts for sign-in when the session has expired.
 
+import { t } from '../ui/i18n'
+import { currentLocation } from '../ui/route'
 import type { Action } from './action'
 import { queryClient } from './client'
 import { syncClock } from './clock'
@@ -22,6 +24,7 @@ import {
 import { makeStore } from './store'
 import { currentSubmission, keepingSubmission } from './submission'
 import type { Answer, Api } from './types'
+import { isUnavailable, readUnavailable } from './unavailable'
 import { collectWarnings, type Warning, warningsOf } from './warnings'
 
 export { Refusal } from './refusal'
@@ -60,15 +63,13 @@ export type CallOptions = {
   readonly isSessionRequest?: boolean
   /** Apply only if the resource is still at this revision. Null says that it has no revision. */
   readonly ifMatch?: number | null
-  /** Do not retry on 502, 503 or 504. */
+  /** Do not retry if the cluster is unavailable. */
   readonly skipsRetry?: boolean
   /** What to say, instead of retrying, once the node has waited in vain for a majority. */
   readonly withoutMajority?: string
 }
 
 const RETRY_MS = [300, 700, 1500, 3000]
-/** Statuses that a node or a proxy returns when temporarily unavailable. */
-const retryableStatuses = new Set([502, 503, 504])
 /** These concern only the node that is asked, and take no read level. */
 const LOCAL_PATH = /^\/api\/v1\/(session|cluster)/
 /** How long a request waits for a leader that is known to be missing. */
@@ -122,6 +123,18 @@ export async function callWithWarnings<P extends Path<'GET'>>(
   const response = await fetchWithRetry({ method: 'GET', ...request } as Checked, options)
   const answer = await readBody<Answer<'GET', P>>(response)
   return { answer, warnings: warningsOf(response, undefined) }
+}
+
+/** GETs an object whose revision is only in its ETag. */
+export async function callWithRevision<P extends Path<'GET'>>(
+  read: Read<P>,
+  options: CallOptions = {},
+): Promise<Answer<'GET', P> & { readonly revision: number }> {
+  const response = await fetchWithRetry({ ...(read as Target), method: 'GET' }, options)
+  const answer = await readBody<Answer<'GET', P> & object>(response)
+  // A proxy that compresses the answer may have weakened the tag.
+  const [revision] = /\d+/.exec(response.headers.get('ETag') ?? '') ?? []
+  return { ...answer, revision: Number(revision) }
 }
 
 export type PageOf<P extends Path<'GET'>> = Total & {
@@ -193,6 +206,7 @@ async function sendUntilAnswered(
   const writer = isWrite ? submission : undefined
   signal ??= writer?.signal
   if (signal) request.signal = signal
+  const page = currentPage()
   let isIndexing = false
   let outcome = 'known'
   for (let attempt = 0; ; attempt++) {
@@ -207,7 +221,7 @@ async function sendUntilAnswered(
       if (signal?.aborted) throw error
       return null
     })
-    if (response === null || (!skipsRetry && retryableStatuses.has(response.status))) {
+    if (response === null || (!skipsRetry && isUnavailable(response))) {
       const failure = await readUnavailable(response, signal)
       // One attempt that may have been applied leaves the whole write in doubt.
       if (method !== 'GET' && failure.outcome !== 'known') outcome = 'unknown'
@@ -222,6 +236,13 @@ async function sendUntilAnswered(
       else connectionProblem.set(failure.reason ? 'undecided' : 'silent')
       await new Promise(done => setTimeout(done, RETRY_MS[Math.min(attempt, RETRY_MS.length - 1)]))
       if (!submission) signal?.throwIfAborted()
+      // A form or a signal ends its own requests. All others end with the page that made them.
+      if (!submission && !signal && !isSessionRequest && currentPage() !== page) {
+        // Only an answer takes the banner away.
+        void queryClient.invalidateQueries()
+        const text = t(outcome === 'known' ? 'stoppedOnLeaving' : 'stoppedInDoubt')
+        throw new Refusal(503, text, undefined, outcome)
+      }
       continue
     }
     if (response.ok) writer?.noteWrite('applied')
@@ -238,19 +259,8 @@ async function sendUntilAnswered(
   }
 }
 
-type Unavailable = { readonly reason: string | undefined; readonly outcome?: string }
-
-/** @returns no reason if the answer is not the node's own */
-async function readUnavailable(
-  response: Response | null,
-  signal?: AbortSignal,
-): Promise<Unavailable> {
-  const body = await response?.json().catch(() => null)
-  // Cancelling a request cuts off its body, which says nothing about the node.
-  signal?.throwIfAborted()
-  const { outcome } = body?.error?.details ?? body?.details ?? body ?? {}
-  return { ...body, outcome, reason: response?.headers.get('IPAM-Reason') ?? body?.reason }
-}
+/** A page is a list with its panels, or the page of one object, such as `settings/tags` or `networks/net-5`. */
+const currentPage = (): string => currentLocation().path.split('/', 2).join('/')
 
 async function readBody<T>(response: Response): Promise<T> {
   const text = await keepingSubmission(() => response.text())

@@ -7,6 +7,7 @@ import { feedStartRevision } from './first-revision'
 import { EXAMINED_CHANGES_MAX, isDnsChange, urgencyOf } from './refresh-rules'
 import { linkTo } from './request'
 import type { Change } from './types'
+import { withdrawOutdatedWarnings } from './warnings'
 
 const BATCH_MS = 300
 /** Usage figures and large answers may lag this long, so that a stream of changes costs few requests. */
@@ -66,6 +67,7 @@ export function subscribeToChanges(): () => void {
       if (typeof entity?.network_id === 'string') networks.add(entity.network_id)
       if (typeof entity?.ip === 'string') addresses.add(entity.ip)
     }
+    withdrawOutdatedWarnings(change)
     if (isDnsChange(change)) refreshDns.schedule(BATCH_MS)
     refresh.schedule(BATCH_MS)
   }

@@ -10,6 +10,8 @@ export type Preview = {
   readonly refusal?: Refusal
   /** The body that the write would be answered with. Only `previewOfOne` gives it. */
   readonly answer?: object
+  /** Those bodies for all writes, if there is one for each. Only `previewOf` gives them. */
+  readonly answers?: readonly object[]
 }
 
 export const EMPTY_PREVIEW: Preview = { warnings: [] }
@@ -33,14 +35,17 @@ const TEMPORARY_STATUSES = new Set([401, 408, 429])
  */
 export async function previewOf(writes: readonly Write[], signal?: AbortSignal): Promise<Preview> {
   const warnings: Warning[] = []
+  const answers: object[] = []
   for (const write of writes) {
     const preview = await previewOfOne(write, signal)
     if (preview.refusal) return preview
     warnings.push(...preview.warnings)
+    if (preview.answer) answers.push(preview.answer)
   }
   // A warning is blank until its texts are loaded, and must not count as shown before that.
   if (warnings.length > 0) await loadWording().catch(() => null)
-  return { warnings: distinct(warnings) }
+  const isComplete = answers.length > 0 && answers.length === writes.length
+  return { warnings: distinct(warnings), ...(isComplete && { answers }) }
 }
 
 /** As `previewOf`, for a caller that also needs the answer. */

@@ -21,6 +21,11 @@ export class Refusal extends Error {
     super(message)
   }
 
+  withMessage(message: string): Refusal {
+    const { status, field, outcome, isHeldForClient, step, fields } = this
+    return new Refusal(status, message, field, outcome, isHeldForClient, step, fields)
+  }
+
   /** The reason that /api/v1 gives; for a request with steps, that of the refused step. */
   get code(): unknown {
     return this.fields.step_reason ?? this.fields.reason

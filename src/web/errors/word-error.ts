@@ -34,11 +34,14 @@ const sharedTexts: { readonly [key: string]: RegExp } = {
   'file-too-large': /^file-too-slow$/,
 }
 
+/** It names a parameter of the API. Where the console can force a change, it offers that by itself. */
+const ADVICE_TO_FORCE = / With force=true [^.]*\./
+
 /** @returns the server's sentence if no text fits */
 export function wordError(failure: Failure, texts: ErrorTexts, locale: string): string {
   const { fields, english } = failure
   const code = String(fields.step_reason ?? failure.code)
-  const sentence = String(fields.step_error ?? english)
+  const sentence = String(fields.step_error ?? english).replace(ADVICE_TO_FORCE, '')
   const key =
     code in texts ? code : Object.keys(sharedTexts).find(key => sharedTexts[key]?.test(code))
   const values = {

@@ -1,7 +1,7 @@
 // The layout around every page: navigation, search, cluster health, theme switch and user menu. `ConnectionBanner` is a banner
 // for connection problems, and `Notice` confirms the last action and offers to undo it.
 import { ActionIcon, useComputedColorScheme, useMantineColorScheme } from '@mantine/core'
-import type { ReactNode } from 'react'
+import type { MouseEvent, ReactNode } from 'react'
 import { useSession } from '../api/session'
 import { Search } from '../search/Search'
 import { Icon } from '../ui/Icon'
@@ -21,6 +21,7 @@ export function Frame({ children }: { readonly children: ReactNode }): ReactNode
   const hasSearch = !seesNothing(useSession())
   return (
     <>
+      <SkipLink />
       <header className="top">
         <Link to="" className="brand" aria-label="ipam">
           ip<b>am</b>
@@ -35,10 +36,28 @@ export function Frame({ children }: { readonly children: ReactNode }): ReactNode
       </header>
       <ConnectionBanner />
       <Warnings />
-      <main>{children}</main>
+      <main id="content">{children}</main>
       <Notice />
       <UndoDialog />
     </>
+  )
+}
+
+/** Lets keyboard users pass the top bar. Following the link would leave the page, because of the base URL. */
+function SkipLink(): ReactNode {
+  const skip = (event: MouseEvent): void => {
+    event.preventDefault()
+    const content = document.getElementById('content') as HTMLElement
+    // It is focusable only for now, so that a click on the page does not put the focus there.
+    content.tabIndex = -1
+    content.addEventListener('blur', () => content.removeAttribute('tabindex'), { once: true })
+    content.focus()
+  }
+  return (
+    // biome-ignore lint/a11y/useValidAnchor: screen readers and their users expect a link here
+    <a className="skip-link" href="#content" onClick={skip}>
+      {t('skipToContent')}
+    </a>
   )
 }
 

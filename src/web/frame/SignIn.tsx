@@ -56,6 +56,7 @@ export function SignInDialog(): ReactNode {
       {resolveSignIn && (
         <>
           <h2>{t('signIn')}</h2>
+          {session?.user && <p className="quiet">{t('sessionEnded')}</p>}
           <SignInForm onDone={() => resolveSignIn(true)} onCancel={() => resolveSignIn(false)} />
         </>
       )}

@@ -8,6 +8,7 @@ import {
 } from '@mantine/core'
 import { type FormEvent, type ReactNode, useContext, useEffect, useId, useRef } from 'react'
 import { FormButtons, textOf, useSubmit } from '../ui/Form'
+import { inWordsOfForm } from '../ui/form-labels'
 import { PreviewWarnings } from '../ui/Warnings'
 import { FieldErrorContext, fieldErrorOf } from './field-error'
 import { usePreview, type WritesOf } from './usePreview'
@@ -27,6 +28,8 @@ export type FormProps = {
   ) => Promise<unknown>
   /** What `send` would send. The form then shows the node's warnings or refusal before it is confirmed. */
   readonly preview?: WritesOf | undefined
+  /** Says what the writes would do, from the answers of their preview. If it says something, that is seen before they are sent. */
+  readonly describe?: ((answers: readonly object[]) => ReactNode) | undefined
   /** Is given the fields as the form first shows them, to tell later which of them the user has changed. */
   readonly onOpen?: (readField: FieldReader, form: HTMLFormElement) => void
   /** Says why the form cannot succeed, in place of any refusal. */
@@ -41,7 +44,7 @@ export type FormProps = {
 }
 
 export function Form(props: FormProps): ReactNode {
-  const { send, preview, problem, button, onCancel, className, others, children } = props
+  const { send, preview, describe, problem, button, onCancel, className, others, children } = props
   const form = useRef<HTMLFormElement>(null)
   const onOpen = useRef(props.onOpen)
   useEffect(() => {
@@ -52,15 +55,15 @@ export function Form(props: FormProps): ReactNode {
   // Only `run` is used, which takes its own task, so the hook's default task is empty.
   const { refusal: lastRefusal, isBusy, run, cancel: withdraw } = useSubmit(async () => {})
   const { shown, onChange, confirms } = usePreview(form, preview, isBusy)
-  const refusal = lastRefusal ?? shown.refusal
+  const refusal = lastRefusal ?? (shown.refusal && inWordsOfForm(shown.refusal, form.current))
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const element = event.currentTarget
     const data = new FormData(element)
     void run(async signal => {
-      if (preview && !(await confirms())) return
+      if (preview && !(await confirms(describe))) return
       await send(name => textOf(data, name), element, signal)
-    })
+    }, element)
   }
   const cancel = (): void => {
     withdraw()
@@ -71,6 +74,7 @@ export function Form(props: FormProps): ReactNode {
   return (
     <form ref={form} className={className ?? 'edit'} onSubmit={submit} onChange={onChange}>
       <FieldErrorContext value={fieldError}>{children}</FieldErrorContext>
+      {shown.answers && describe?.(shown.answers)}
       <PreviewWarnings warnings={shown.warnings} />
       {message && (
         <p className="wrong-word" role="alert">

@@ -1,7 +1,9 @@
 // Finds the field of a form that a refusal is about.
 import { createContext } from 'react'
 import type { Refusal } from '../api/call'
+import { namesOf } from '../errors/field-labels'
 import { parseAddress } from '../networks/cidr'
+import { fieldsOf } from '../ui/form-labels'
 
 type FieldError = { readonly field: string; readonly message: string }
 
@@ -16,9 +18,9 @@ export function fieldErrorOf(
   if (!refusal || !form) return null
   const { field = '', fields, message } = refusal
   const inputs = [...form.querySelectorAll<HTMLInputElement>('[data-shows-error][name]')]
-  // The full name ("custom_fields.rack"), its first word ("choices" for "choices[2]"), or "vlan_id" for "vlan".
-  const names = [field, /^\w*/.exec(field)?.[0], `${field}_id`]
-  const [named] = names.flatMap(name => inputs.filter(input => input.name === name))
+  const [named] = namesOf(field).flatMap(name =>
+    inputs.filter(input => fieldsOf(input).includes(name)),
+  )
   const address = parseAddress(String(fields.ip))
   const input =
     named ??

@@ -31,7 +31,7 @@ type Versioned = { readonly id?: unknown; readonly revision?: unknown }
 
 function revisionOf(row: unknown): number | null {
   const revision = (row as Versioned | null | undefined)?.revision
-  return typeof revision === 'number' ? revision : null
+  return Number.isInteger(revision) ? (revision as number) : null
 }
 
 /** @param live the object as the page knows it now, which must exist when the form opens */

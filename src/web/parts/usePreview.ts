@@ -5,7 +5,7 @@ import type { Write } from '../api/request'
 import { keepingSubmission } from '../api/submission'
 import { noteShownWarnings } from '../api/warnings'
 import { textOf } from '../ui/Form'
-import type { FieldReader } from './Form'
+import type { FieldReader, FormProps } from './Form'
 
 /** The requests that a form would send with its current fields. */
 export type WritesOf = (readField: FieldReader, form: HTMLFormElement) => Write | readonly Write[]
@@ -22,7 +22,7 @@ type PreviewState = {
   /** The form's onChange handler. */
   readonly onChange: (event: FormEvent) => void
   /** Waits for the preview. @returns false if it has something to say that was not shown when the form was submitted */
-  readonly confirms: () => Promise<boolean>
+  readonly confirms: (describe: FormProps['describe']) => Promise<boolean>
 }
 
 /** @param isBusy whether the form is being sent; its own change then alters what it would send */
@@ -76,11 +76,12 @@ export function usePreview(
     onChange: ({ target }) => {
       if (writesOf) setEdit({ isTyping: (target as HTMLInputElement).type === 'text' })
     },
-    confirms: async () => {
+    confirms: async describe => {
       const preview = await keepingSubmission(() => ask(currentWrites()))
       // The write itself reports a conflict, so that its form can offer to save again.
       if (preview.refusal?.status === 412) return true
-      const isSilent = !preview.refusal && preview.warnings.length === 0
+      const description = preview.answers && describe?.(preview.answers)
+      const isSilent = !preview.refusal && preview.warnings.length === 0 && !description
       if (!isSilent && preview !== shown) return false
       // A refusal that was shown stops nothing: its cause may be gone, and the node decides again.
       noteShownWarnings(shown.warnings)

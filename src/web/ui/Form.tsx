@@ -4,6 +4,7 @@ import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'rea
 import { connectionProblem, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
 import { Submission } from '../api/submission'
+import { inWordsOfForm } from './form-labels'
 import { t } from './i18n'
 import { showError } from './Notice'
 import { useFocusBack } from './useFocusBack'
@@ -17,8 +18,8 @@ type SubmitState = {
   readonly isBusy: boolean
   /** The form's onSubmit handler. */
   readonly submit: (event: FormEvent<HTMLFormElement>) => void
-  /** Runs a secondary button's action with the same busy and error handling. */
-  readonly run: (work: Task) => Promise<void>
+  /** Runs a secondary button's action with the same busy and error handling. By default, its form is the one that has the focus. */
+  readonly run: (work: Task, form?: HTMLFormElement) => Promise<void>
   /** Withdraws the requests that are under way. Their retries also end when the form is unmounted. */
   readonly cancel: () => void
 }
@@ -30,8 +31,9 @@ export function useSubmit(work: (data: FormData) => Promise<void>): SubmitState 
   useFocusBack(isBusy)
   const running = useRef<Submission>(null)
   useEffect(() => () => running.current?.close(), [])
-  const run = async (task: Task): Promise<void> => {
+  const run = async (task: Task, submitted?: HTMLFormElement): Promise<void> => {
     if (isBusy) return
+    const form = submitted ?? document.activeElement?.closest('form') ?? null
     setBusy(true)
     const submission = new Submission(() => showError(t('stoppedInDoubt')))
     running.current = submission
@@ -40,7 +42,7 @@ export function useSubmit(work: (data: FormData) => Promise<void>): SubmitState 
       setRefusal(undefined)
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
-      setRefusal(error)
+      setRefusal(inWordsOfForm(error, form))
     } finally {
       // The banner says that the node is being tried again, and only an answer takes it away.
       if (submission.isCutShort && connectionProblem.get()) void queryClient.invalidateQueries()
@@ -51,7 +53,7 @@ export function useSubmit(work: (data: FormData) => Promise<void>): SubmitState 
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const data = new FormData(event.currentTarget)
-    void run(() => work(data))
+    void run(() => work(data), event.currentTarget)
   }
   return { refusal, isBusy, submit, run, cancel: () => running.current?.cancel() }
 }

@@ -95,17 +95,21 @@ function locale(): string {
   return regional ?? (language === 'en' ? 'en-GB' : language)
 }
 
-/** Formats a number as "65,536", or as a power of two ("2⁷²") if it is too long to read. */
+/** Formats a number as "65,536", or as the nearest power of two ("2⁷²") if it is too long to read. */
 export function formatCount(value: number | bigint): string {
   if (value < 1_000_000_000) return value.toLocaleString(locale())
-  const power = String(Math.floor(Math.log2(Number(value))))
-  return `2${Array.from(power, digit => SUPERSCRIPT[Number(digit)]).join('')}`
+  const exact = Math.log2(Number(value))
+  const power = Math.round(exact)
+  const digits = Array.from(String(power), digit => SUPERSCRIPT[Number(digit)]).join('')
+  // A network that lacks a few addresses still counts as its power of two.
+  return `${Math.abs(exact - power) < POWER_TOLERANCE ? '' : '≈'}2${digits}`
 }
 
 /** Formats with one decimal place: "3.0". */
 export const tenths = (value: number): string =>
   value.toLocaleString(locale(), { minimumFractionDigits: 1, maximumFractionDigits: 1 })
 
+const POWER_TOLERANCE = 0.01
 const SUPERSCRIPT = '⁰¹²³⁴⁵⁶⁷⁸⁹'
 
 const SECOND_MS = 1000

@@ -2,7 +2,7 @@
 // and reports what the node did.
 import { queryClient } from '../api/client'
 import { loadWording, Refusal } from '../api/refusal'
-import { withdrawWarnings } from '../api/warnings'
+import { withdrawWarnings, withdrawWarningsOf } from '../api/warnings'
 import { t } from '../ui/i18n'
 import { showError, showNotice } from '../ui/Notice'
 import { navigate } from '../ui/route'
@@ -77,6 +77,7 @@ class UndoRun {
     }
     this.#done.push(result.counts)
     if (result.state === 'interrupted') return this.#offerToContinue(result, preview)
+    if (result.skipped_count === 0) withdrawWarningsOf(this.#undo.revision)
     const skipped = result.skipped_count > 0 ? [t('undoSkipped', { n: result.skipped_count })] : []
     showNotice([t('undone'), ...this.#doneSentences(), ...skipped].join(' '))
     return true
