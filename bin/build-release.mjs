@@ -79,9 +79,12 @@ function addClient() {
   )
 }
 
-/** npm takes its Node from the PATH. */
+/** npm takes its Node from the PATH. If that Node has its headers beside it, node-gyp need not download them. */
 function run(command, args, cwd) {
+  const prefix = dirname(dirname(process.execPath))
+  const hasHeaders = existsSync(join(prefix, 'include', 'node', 'node.h'))
   const env = {
+    ...(hasHeaders && { npm_config_nodedir: prefix }),
     ...process.env,
     PATH: `${dirname(process.execPath)}${delimiter}${process.env.PATH}`,
   }

@@ -10,7 +10,8 @@ import { mountDisk } from './small-disk.js'
 
 restoreExtraCertificates()
 
-const SMALL_DISK_BYTES = 48 * 1024 * 1024
+/** Room for a clone, but not for its packages. */
+const SMALL_DISK_BYTES = 96 * 1024 * 1024
 const NOBODY_UID = 65_534
 
 t.test('the directory is not writable', async t => {
