@@ -11,7 +11,8 @@ const require = createRequire(join(root, 'package.json'))
 /** Dependencies that only install or compile their package. */
 const INSTALLERS = ['napi-macros', 'node-addon-api', '@scarf/scarf']
 
-const CODE = /\.([cm]?js|json)$/
+/** The packages of fontkit keep their Unicode tables in `.trie` files. */
+const CODE = /\.([cm]?js|json|trie)$/
 const UNUSED_FOLDER = /^(tests?|examples?|benchmarks?|bin|build|deps|scripts|tools|browser)\//
 const COMMAND = /^(bin|build-test|optional)\.m?js$/
 /** Packages with data files, or with several builds of themselves: what is needed besides package.json. */
