@@ -1,5 +1,5 @@
 // Loads one part of the bundle (see bin/prepare/bundle.mjs) using V8's code cache from an earlier run. Compilation
-// takes a third of startup time, and Node 20 has no built-in compile cache.
+// takes a third of startup time. With Node's `enableCompileCache`, `ipam --version` takes a tenth longer than with this.
 import {
   accessSync,
   closeSync,
