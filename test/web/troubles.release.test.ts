@@ -216,6 +216,7 @@ t.test('troubles of a single node', { skip: noBrowser }, async t => {
     const decision = {
       ...{ time: new Date().toISOString(), node_id: 1, node_ids: [1], mac: '00:00:00:00:00:00' },
       ...{ message: 'unknown', answer: null, reason: 'new-code', sentence: 'It is too short.' },
+      ...{ rules: [], rule: null },
     }
     const json = { decisions: [decision], unreachable_nodes: [] }
     await page.route('**/dhcp/decisions?*', route => route.fulfill({ json }))
