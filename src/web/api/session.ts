@@ -39,16 +39,30 @@ export function useFreshRights(): void {
     const timer = setInterval(refresh, POLL_MS)
     return () => clearInterval(timer)
   }, [isSignedIn])
-  const grants = session && JSON.stringify(session.grants)
-  const known = useRef(grants)
+  const known = useRef(session)
   useEffect(() => {
-    if (known.current !== undefined && known.current !== grants) {
-      // Otherwise, a page would first show its cached data when it is opened again.
-      queryClient.removeQueries({ type: 'inactive' })
-      void queryClient.invalidateQueries()
-    }
-    known.current = grants
-  }, [grants])
+    const former = known.current
+    known.current = session
+    if (!former || !session) return
+    const seesLess = maySeeLess(former, session)
+    if (!seesLess && JSON.stringify(former.grants) === JSON.stringify(session.grants)) return
+    // Otherwise, a page would first show its cached data when it is opened again.
+    queryClient.removeQueries({ type: 'inactive' })
+    // A query keeps its data while it is read again, and also if that is refused, unless it is reset.
+    if (seesLess)
+      void queryClient.resetQueries({ predicate: ({ queryKey }) => queryKey[0] !== sessionKey[0] })
+    else void queryClient.invalidateQueries()
+  }, [session])
+}
+
+/** Whether a member has lost a grant, or has signed in on a node that shows everything to anonymous visitors. */
+function maySeeLess(former: Session, next: Session): boolean {
+  if (hasPermission(next, 'read')) return false
+  const scopes = new Set(next.grants.map(({ scope }) => JSON.stringify(scope)))
+  return (
+    hasPermission(former, 'read') ||
+    former.grants.some(({ scope }) => !scopes.has(JSON.stringify(scope)))
+  )
 }
 
 /** If the session has expired, opens the sign-in dialog over the page, so unsaved input is kept. */

@@ -10,6 +10,8 @@ import type { FieldReader, FormProps } from './Form'
 /** The requests that a form would send with its current fields. */
 export type WritesOf = (readField: FieldReader, form: HTMLFormElement) => Write | readonly Write[]
 
+const TYPED_INPUTS = new Set(['text', 'textarea', 'password', 'email', 'number', 'url'])
+
 type Asked = {
   /** The requests as JSON. */
   readonly key: string
@@ -74,7 +76,7 @@ export function usePreview(
   return {
     shown,
     onChange: ({ target }) => {
-      if (writesOf) setEdit({ isTyping: (target as HTMLInputElement).type === 'text' })
+      if (writesOf) setEdit({ isTyping: TYPED_INPUTS.has((target as HTMLInputElement).type) })
     },
     confirms: async describe => {
       const preview = await keepingSubmission(() => ask(currentWrites()))

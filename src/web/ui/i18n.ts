@@ -1,7 +1,9 @@
 // Translation and locale formatting. Each language is one file in ../texts; all but English are loaded on demand.
+
 import { now } from '../api/clock'
 import { makeStore } from '../api/store'
 import en from '../texts/en.json'
+import { asPowerOfTwo } from './power-of-two'
 
 /** A string, or its plural forms (`one`, `other` and so on). */
 export type Text = string | { readonly [form in Intl.LDMLPluralRule]?: string }
@@ -97,20 +99,12 @@ function locale(): string {
 
 /** Formats a number as "65,536", or as the nearest power of two ("2⁷²") if it is too long to read. */
 export function formatCount(value: number | bigint): string {
-  if (value < 1_000_000_000) return value.toLocaleString(locale())
-  const exact = Math.log2(Number(value))
-  const power = Math.round(exact)
-  const digits = Array.from(String(power), digit => SUPERSCRIPT[Number(digit)]).join('')
-  // A network that lacks a few addresses still counts as its power of two.
-  return `${Math.abs(exact - power) < POWER_TOLERANCE ? '' : '≈'}2${digits}`
+  return value < 1_000_000_000 ? value.toLocaleString(locale()) : asPowerOfTwo(value)
 }
 
 /** Formats with one decimal place: "3.0". */
 export const tenths = (value: number): string =>
   value.toLocaleString(locale(), { minimumFractionDigits: 1, maximumFractionDigits: 1 })
-
-const POWER_TOLERANCE = 0.01
-const SUPERSCRIPT = '⁰¹²³⁴⁵⁶⁷⁸⁹'
 
 const SECOND_MS = 1000
 const units = [
