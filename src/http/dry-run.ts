@@ -5,6 +5,7 @@ import type { Call } from './call.js'
 import { type Answer, answerOf, type Route } from './route.js'
 
 export const DRY_RUN_PREFIX = '/dry-run'
+export const DRY_RUN_ANSWER: Answer = { status: 200, body: '{"dry_run":true}' }
 
 /** The liveness probe answers under the prefix too, so that a client can find out whether the node knows it. */
 const PROBE_PATH = '/livez'
@@ -15,7 +16,7 @@ export async function answerUnderDryRunPrefix(
   call: Call,
   input: Parameters<Route['handle']>[1],
 ): Promise<Answer> {
-  let answer: Answer = { status: 200, body: '{"dry_run":true}' }
+  let answer = DRY_RUN_ANSWER
   const handle = async (): Promise<void> => {
     const own = await answerOf(route, call, input)
     if (route.previewable === 'answers' && own !== null) answer = own

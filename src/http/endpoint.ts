@@ -8,7 +8,7 @@ import { ApiError } from './answer/api-error.js'
 import { sendFailure } from './answer/fail.js'
 import { send } from './answer/send.js'
 import type { Call } from './call.js'
-import { answerUnderDryRunPrefix } from './dry-run.js'
+import { answerUnderDryRunPrefix, DRY_RUN_ANSWER } from './dry-run.js'
 import type { RateLimitGate } from './limits/gate.js'
 import { admitRead, repeatWithMemory } from './memory/budgeted-reads.js'
 import type { RouteMetrics } from './metrics.js'
@@ -160,7 +160,9 @@ export class Endpoint {
 function sendAnswer(call: Call, answer: Answer | null): void {
   if (answer === null) return
   const { warnings } = call.access
-  const addWarnings = call.surface.givesWarnings ? withWarnings : withFieldWarnings
+  // The answer of a dry run is the same on every API, so it has room for all warnings.
+  const addWarnings =
+    call.surface.givesWarnings || answer === DRY_RUN_ANSWER ? withWarnings : withFieldWarnings
   send(call, warnings ? addWarnings(answer, warnings) : answer)
 }
 

@@ -149,7 +149,7 @@ t.test('members are added, replaced and removed, with progress messages', async 
   gateway.apply({ type: 'member.forget', nodeId: 2 })
   setVoters(1, 3)
   gateway.view = { ...gateway.view, progress: [] }
-  t.match(await cli('remove', '1'), { code: 1, err: /no majority.*force=true.*\(409\)/ })
+  t.match(await cli('remove', '1'), { code: 1, err: /no majority.*With --force .*\(409\)/ })
   setTimeout(() => {
     gateway.apply({ type: 'member.forget', nodeId: 1 })
     setVoters(3)

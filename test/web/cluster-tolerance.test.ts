@@ -45,7 +45,7 @@ for (const [name, failed] of Object.entries({ down: DOWN, stuck: STUCK })) {
     const three = statusOf([UP, UP, failed])
     t.equal(page.healthHeadline(three), `Node 3 is ${name}; no redundancy.`)
     t.notOk(page.canBecomeLeader(lastOf(three)))
-    t.match(page.describeGain(three, 1), /^4 voters still tolerate only 0 failures/)
+    t.equal(page.describeGain(three, 1), 'With 4 voters, there will be no redundancy.')
     t.equal(page.describeVotersAfterJoin(three), '4 voters; 0 can fail')
     const withNonVoter = statusOf([UP, UP, failed, NON_VOTER])
     t.equal(withoutLast(withNonVoter), '3 voters will remain, with no redundancy.')

@@ -66,6 +66,8 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
     await page.getByRole('link', { name: `Node ${removedId}` }).click()
     await page.getByText('3 voters will remain; 1 can fail.').waitFor()
     await page.getByRole('button', { name: 'Remove node' }).click()
+    await page.getByText('This cannot be undone').waitFor()
+    await page.getByRole('button', { name: 'Remove node' }).click()
     await page
       .locator('.nodes')
       .getByRole('row', { name: `Node ${removedId}` })

@@ -11,6 +11,8 @@ import { commaSeparated, textOrNull } from '../parse.js'
 import { requireChange } from './details.js'
 
 const PATH = '/api/v1/webhooks'
+/** The node may wait a minute for the receiver, which is the highest `webhooks.timeout`. */
+const TEST_TIMEOUT_MS = 75_000
 const ID = ['<id>', 'webhooks', 'from ipam webhook list'] as const
 
 const columns: readonly Column<Api.ChangeWebhook>[] = [
@@ -169,7 +171,12 @@ function testCommand(io: ProcessIo): Command {
     .addArgument(named(...ID))
   return command.action(async (id: string) => {
     const { client, output } = contextOf(command, io)
-    const answer = await client.call({ method: 'POST', path: `${PATH}/{id}/test`, params: { id } })
+    const answer = await client.call({
+      method: 'POST',
+      path: `${PATH}/{id}/test`,
+      params: { id },
+      timeoutMs: TEST_TIMEOUT_MS,
+    })
     if (answer.error_message !== null)
       throw new CommandError(
         `the test failed: ${formatCell(answer.error_message)}`,

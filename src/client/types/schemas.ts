@@ -651,6 +651,7 @@ export type ChangeDelivery = {
   readonly attempt_number: number
   readonly delivered_at: string
   readonly error_message: string | null
+  readonly action: string | null
 }
 
 export type ChangeWebhook = {
@@ -668,6 +669,7 @@ export type ChangeWebhook = {
   readonly stopped_reason: string | null
   readonly disabled_by_failures: boolean
   readonly has_authorization: boolean
+  readonly revision: number
   readonly format: 'json' | 'slack'
   readonly warnings?: ReadonlyArray<Warning> | undefined
 }
@@ -941,6 +943,7 @@ export type CustomField = {
   readonly field_options: ReadonlyArray<string> | null
   readonly created_at: string
   readonly updated_at: string
+  readonly revision: number
 }
 
 export type CustomFieldChange = {
@@ -2449,6 +2452,7 @@ export type MadeChangeWebhook = {
   readonly stopped_reason: string | null
   readonly disabled_by_failures: boolean
   readonly has_authorization: boolean
+  readonly revision: number
   readonly format: 'json' | 'slack'
   readonly secret_key: string
   readonly warnings?: ReadonlyArray<Warning> | undefined
@@ -2543,6 +2547,7 @@ export type MadeWebhook = {
   readonly stopped_reason: string | null
   readonly disabled_by_failures: boolean
   readonly has_authorization: boolean
+  readonly revision: number
   readonly secret_key: string
 }
 
@@ -3538,6 +3543,7 @@ export type Profile = {
   readonly theme: 'light' | 'dark'
   readonly created_at: string
   readonly updated_at: string
+  readonly revision: number
 }
 
 export type ProfileChange = {
@@ -4450,6 +4456,7 @@ export type SystemConfig = {
   readonly smtp_from: string | null
   readonly alert_email: string | null
   readonly backup_retention_days: number
+  readonly revision: number
 }
 
 export type SystemConfigChange = {
@@ -4469,6 +4476,7 @@ export type Tag = {
   readonly description: string | null
   readonly created_at: string
   readonly updated_at: string
+  readonly revision: number
 }
 
 export type TagChange = {
@@ -4703,6 +4711,8 @@ export type User = {
   readonly identity: null | Identity
   readonly groups: ReadonlyArray<string>
   readonly tokens_until: string | null
+  readonly locked_until: string | null
+  readonly revision: number
   readonly warnings?: ReadonlyArray<Warning> | undefined
 }
 
@@ -4860,6 +4870,7 @@ export type Webhook = {
   readonly stopped_reason: string | null
   readonly disabled_by_failures: boolean
   readonly has_authorization: boolean
+  readonly revision: number
 }
 
 export type WebhookChange = {

@@ -37,4 +37,5 @@ export const CustomField = view<CustomFieldRow>('CustomField', {
   field_options: [fieldOptions, field => field.fieldOptions],
   created_at: viewTime(field => field.createdMs),
   updated_at: viewTime(field => field.updatedMs),
+  revision: [Type.Integer({ description: 'For `If-Match`.' }), ({ revision }) => revision],
 })

@@ -26,6 +26,10 @@ export const profileFields: ViewFields<UserRow> = {
   updated_at: timestampField(user => user.updatedMs),
 }
 
+export const revisionField: ViewFields<UserRow> = {
+  revision: [Type.Integer({ description: 'For `If-Match`.' }), ({ revision }) => revision],
+}
+
 export const Identity = Type.Object(
   {
     issuer: Type.String({ description: 'The provider, as the log names it at a sign-in.' }),
@@ -45,4 +49,6 @@ export const User = view<UserRow>('User', {
     user => user.groups,
   ],
   tokens_until: nullableTimestampField(user => user.tokensUntilMs),
+  locked_until: nullableTimestampField(user => user.lockedUntilMs),
+  ...revisionField,
 })

@@ -71,6 +71,7 @@ export const stateFields: ViewFields<WebhookWithoutSecret, Call> = {
     isDisabledByFailures,
   ],
   has_authorization: [Type.Boolean(), ({ hasAuthorization }) => hasAuthorization],
+  revision: [Type.Integer({ description: 'For `If-Match`.' }), ({ revision }) => revision],
 }
 
 export function stoppedReasonOf(webhook: WebhookWithoutSecret, { app, view }: Call): Loss | null {

@@ -22,6 +22,12 @@ export const nameWarnings: Sentences<NameWarning | UpdateWarning> = {
     `The CNAME record ${name} still points to ${target}, which stops resolving with this change. Delete the record or change its target.`,
   'target-left-behind': ({ type, name, target }) =>
     `The ${type} record of ${name} still names ${target}, which stops resolving with this change. Delete the record or change its target.`,
+  'names-unpublished': ({ zone, count, names }) =>
+    `With this change, ${zone} no longer publishes ${count === 1 ? '1 host' : `${count} hosts`}: ${names}.`,
+  'many-names-unpublished': ({ zone }) =>
+    `With this change, ${zone} no longer publishes the hosts in the removed networks, which are too many to count.`,
+  'txt-keeps-quotes': () =>
+    'The quotes are served as part of the text, which breaks records such as SPF and DKIM. Unless that is meant, leave them out.',
   'name-hidden-by-cname': ({ name, ip }) =>
     `${name} is a CNAME, so DNS does not answer with ${ip}, the host of that name. Rename the host or delete the CNAME.`,
   'name-delegated': ({ name, ip }) =>

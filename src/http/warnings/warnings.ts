@@ -21,6 +21,7 @@ import { restoreWarnings } from './restore-warnings.js'
 import { scopeWarnings } from './scope-warnings.js'
 import type { Sentences } from './sentences.js'
 import { vrfWarnings } from './vrf-warnings.js'
+import { webhookWarnings } from './webhook-warnings.js'
 
 export const WARNINGS_HEADER = 'IPAM-Warnings'
 
@@ -37,6 +38,7 @@ const sentences: Sentences<Warning> = {
   ...reshapeWarnings,
   ...restoreWarnings,
   ...vrfWarnings,
+  ...webhookWarnings,
 }
 
 export const warningsSchema = Type.Array(

@@ -16,6 +16,7 @@ export type Purpose =
   | 'history'
   | 'images'
   | 'leases'
+  | 'leaving'
   | 'networks'
   | 'pairs'
   | 'hosts'
@@ -60,6 +61,7 @@ function budgetOf(context: CommandContext): ReadBudget {
     history: 0,
     images: 0,
     leases: 0,
+    leaving: 0,
     networks: 0,
     pairs: 0,
     hosts: 0,

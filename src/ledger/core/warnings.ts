@@ -9,6 +9,7 @@ import type { ReshapeWarning } from '../features/networks/outcomes.js'
 import type { VrfUseWarning } from '../features/numbers/vrf-uses.js'
 import type { RestoreWarning } from '../features/restoring/bring-back.js'
 import type { GrantWarning } from '../features/teams/grant-cuts.js'
+import type { WebhookWarning } from '../features/webhooks/webhooks.js'
 import type { AllocationWarning } from './claims/allocation-warnings.js'
 import type { KeptWarning } from './claims/kept-in-range.js'
 import type { SourceWarning } from './claims/source-marks.js'
@@ -57,6 +58,7 @@ export type Warning =
   | RestoreWarning
   | SourceWarning
   | VrfUseWarning
+  | WebhookWarning
 
 /** Of one command. Later ones are dropped. */
 export const WARNINGS_MAX = 20

@@ -314,3 +314,9 @@ export const STAYING_RESERVATIONS_VERSION = 21
 
 /** From this version, a source's run moves, resizes and converts its entries, and imports report the ledger's warnings. */
 export const FOLLOW_VERSION = 21
+
+/** From this version, a zone's edit warns of the host names that it takes out of DNS. */
+export const LEAVING_NAMES_VERSION = 21
+
+/** From this version, a webhook is deleted in the same command as its owner, and its edit can name a revision. */
+export const WEBHOOK_OWNER_VERSION = 21

@@ -15,6 +15,7 @@ import type { Cidr } from '../space/address/range.js'
 import type { NetworkNode } from '../space/networks/network-node.js'
 import { nodesWithin } from '../space/networks/tree-queries.js'
 import { keyToRevoke, seenKey } from './dns/updates/zone-keys.js'
+import { tokenToRevoke } from './identity/tokens.js'
 import { userToDelete } from './identity/users.js'
 import { prepareCreation } from './networks/network-creation.js'
 import { prepareDeletion } from './networks/network-deletion.js'
@@ -42,6 +43,7 @@ const FIRST_CHECKS = {
   'zone-key.delete': seenKey,
   'zone-key.revoke': keyToRevoke,
   'user.delete': userToDelete,
+  'api-token.revoke': tokenToRevoke,
 } satisfies { readonly [Type in Command['type']]?: FirstCheck<Command<Type>> }
 
 type FirstCheck<Checked> = (context: CommandContext, command: Checked) => object | Refused
@@ -61,6 +63,7 @@ export const PREVIEWS: ReadonlySet<string> = new Set([
     'reservation.cancel',
     'sightings.forget',
     'webhook.delete',
+    'share.revoke',
     'source.forget',
   ] satisfies Command['type'][]),
   ...Object.keys(FIRST_CHECKS),

@@ -204,7 +204,9 @@ function replicationTrouble(
   const member = members.find(one => one.nodeId === nodeId)
   // Non-voters need not reach each other, so only a leader can tell one of them whether another is running.
   if (leader === null && isNonVoter && nonVoterIds.includes(examination.nodeId)) return []
-  if (!isReachable && member?.leaving !== true)
+  // A machine that has used its invitation is not missing before its first start. Its change is reported as held.
+  const awaitsStart = member?.invited === true && member.dataUuid === null
+  if (!isReachable && member?.leaving !== true && !awaitsStart)
     return found(
       isNonVoter ? 'non-voter-unreachable' : 'unreachable',
       describeUnreachable(examination, report),

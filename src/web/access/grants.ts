@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query'
 import { Action } from '../api/action'
 import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Request } from '../api/request'
 import type { Grant, Scope } from '../api/types'
 import { announce } from '../parts/announce'
 import { useWholeList } from '../parts/useData'
@@ -81,12 +82,15 @@ export async function createGrant(body: NewGrant, further: readonly Scope[] = []
   await refresh()
 }
 
+export const revocationOf = ({ id }: Grant): Request<'DELETE', '/api/v1/grants/{id}'> => ({
+  method: 'DELETE',
+  path: '/api/v1/grants/{id}',
+  params: { id },
+})
+
 export async function revokeGrant(grant: Grant): Promise<void> {
   const action = new Action()
-  await call(
-    { method: 'DELETE', path: '/api/v1/grants/{id}', params: { id: grant.id } },
-    { action },
-  )
+  await call(revocationOf(grant), { action })
   announce(action, t('grantRevoked', wordsOf(grant)))
   await refresh()
 }

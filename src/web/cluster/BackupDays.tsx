@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { useHasPermission, useSession } from '../api/session'
-import { Field, Form } from '../parts/Form'
+import { EditForm } from '../parts/EditForm'
+import { Field } from '../parts/Form'
 import { changeSettings, useSystemSettings } from '../settings/system'
 import { numberOrText } from '../ui/Form'
 import { t } from '../ui/i18n'
@@ -24,23 +25,25 @@ export function BackupDays(): ReactNode {
       </p>
     )
   return (
-    <Form
+    <EditForm
+      of={settings}
       className="bar"
-      button={t('save')}
+      read={readField => ({
+        backup_retention_days: numberOrText(readField('backup_retention_days')),
+      })}
+      save={changeSettings}
       onCancel={() => setEditing(false)}
-      send={async readField => {
-        const newDays = numberOrText(readField('backup_retention_days'))
-        if (newDays !== days) await changeSettings({ backup_retention_days: newDays })
-        setEditing(false)
-      }}
+      onDone={() => setEditing(false)}
     >
-      <Field
-        name="backup_retention_days"
-        label={t('backupRetentionDays')}
-        defaultValue={String(days)}
-        inputMode="numeric"
-        autoFocus
-      />
-    </Form>
+      {opened => (
+        <Field
+          name="backup_retention_days"
+          label={t('backupRetentionDays')}
+          defaultValue={String(opened.backup_retention_days)}
+          inputMode="numeric"
+          autoFocus
+        />
+      )}
+    </EditForm>
   )
 }

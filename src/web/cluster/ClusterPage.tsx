@@ -18,6 +18,7 @@ import { NodeLinks } from './NodeLinks'
 import { NodePanel } from './NodePanel'
 import { OpenInvitations } from './OpenInvitations'
 import { PausedExpiry } from './PausedExpiry'
+import { RemainingNodes } from './RemovedNode'
 import { RuleFailures } from './RuleFailures'
 import { SecretChange } from './SecretChange'
 import { healthHeadline } from './status'
@@ -29,6 +30,14 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
   const isAdmin = useHasPermission('admin')
   const isStandalone = useSession()?.mode === 'standalone'
   if (!status) return <Loading />
+  if (status.removed)
+    return (
+      <SummaryPage title={t('cluster')} headline={healthHeadline(status)}>
+        <p>
+          <RemainingNodes status={status} />
+        </p>
+      </SummaryPage>
+    )
   const close = (): void => navigate('cluster')
   const selected = status.members.find(({ node_id }) => String(node_id) === subpath)
   const panel =
@@ -37,11 +46,9 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
     ) : (
       selected && <NodePanel key={subpath} member={selected} status={status} onClose={close} />
     )
-  // If this node was removed from the cluster (`status.removed`), the page links to the other members.
-  const others = status.members.filter(({ node_id }) => node_id !== status.node_id)
   return (
     <SummaryPage title={t('cluster')} headline={healthHeadline(status)} panel={panel}>
-      {isAdmin && !status.removed && (
+      {isAdmin && (
         <div className="bar">
           <Button leftSection={<Icon name="plus" />} onClick={() => navigate('cluster/add')}>
             {t('addNode')}
@@ -53,16 +60,6 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
       <PausedExpiry />
       <UpgradeHold status={status} />
       {isStandalone && <p className="quiet">{t('singleNodeAdvice')}</p>}
-      {status.removed && (
-        <p>
-          {t('remainingNodes')}{' '}
-          {others.map(({ node_id, api_addr }) => (
-            <a key={node_id} className="mono" href={`${location.protocol}//${api_addr}/ui/cluster`}>
-              {api_addr}{' '}
-            </a>
-          ))}
-        </p>
-      )}
       <List
         label={t('nodesList')}
         className="nodes"
@@ -74,8 +71,8 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
       <MembershipProgress status={status} />
       <SecretChange status={status} />
       <OpenInvitations status={status} />
-      {!status.removed && <NodeLinks status={status} />}
-      {!status.removed && <Backups status={status} />}
+      <NodeLinks status={status} />
+      <Backups status={status} />
     </SummaryPage>
   )
 }

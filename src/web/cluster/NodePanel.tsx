@@ -4,16 +4,18 @@ import { type ReactNode, useState } from 'react'
 import { Refusal } from '../api/call'
 import { useHasPermission, useSession } from '../api/session'
 import { ActionButton } from '../parts/ActionButton'
+import { Confirm } from '../parts/Confirm'
 import { ConfirmByName } from '../parts/ConfirmByName'
 import { Panel } from '../parts/Page'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
 import { navigate } from '../ui/route'
 import { AddNode } from './AddNode'
-import { removeMember, transferLeader } from './membership'
+import { removalOf, removeMember, transferLeader } from './membership'
 import {
   canBecomeLeader,
   describeVotersWithout,
+  hasOtherVoters,
   isNonVoter,
   type Member,
   type Status,
@@ -59,7 +61,7 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
             </Button>
           </div>
           <VotingChange member={member} status={status} />
-          <Removal member={member} status={status} />
+          {hasOtherVoters(member, status) && <Removal member={member} status={status} />}
         </>
       )}
     </Panel>
@@ -99,11 +101,18 @@ function Removal({ member, status }: Omit<Props, 'onClose'>): ReactNode {
           <ConfirmByName
             name={t('nodeN', { node: id })}
             button={t('removeByForce')}
+            consequence={t('goesWithNode', { node: id })}
+            preview={() => removalOf(id, true)}
             send={() => send(true)}
           />
         </>
       ) : (
-        <ActionButton work={() => send(false)}>{t('removeNode')}</ActionButton>
+        <Confirm
+          button={t('removeNode')}
+          consequence={t('goesWithNode', { node: id })}
+          preview={() => removalOf(id, false)}
+          send={() => send(false)}
+        />
       )}
     </section>
   )

@@ -5,21 +5,20 @@ import { Confirm } from '../parts/Confirm'
 import { ConfirmByName } from '../parts/ConfirmByName'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
-import { demoteMember, promoteMember } from './membership'
+import { demoteMember, demotionOf, promoteMember, promotionOf } from './membership'
 import {
   describeVotersWith,
   describeVotersWithout,
+  hasOtherVoters,
   type Member,
   type Status,
-  votersOf,
 } from './status'
 
 type Props = { readonly member: Member; readonly status: Status }
 
 export function VotingChange({ member, status }: Props): ReactNode {
-  const hasOtherVoters = votersOf(status).some(({ node_id }) => node_id !== member.node_id)
   if (member.voting === false) return <Promotion member={member} status={status} />
-  return hasOtherVoters && <Demotion member={member} status={status} />
+  return hasOtherVoters(member, status) && <Demotion member={member} status={status} />
 }
 
 function Promotion({ member, status }: Props): ReactNode {
@@ -32,6 +31,7 @@ function Promotion({ member, status }: Props): ReactNode {
     <Confirm
       button={t('promoteNode')}
       consequence={`${t('promotionEffect', { node })} ${tolerance}`}
+      preview={() => promotionOf(node)}
       send={send}
     />
   )
@@ -54,6 +54,7 @@ function Demotion({ member, status }: Props): ReactNode {
       <Confirm
         button={t('demoteNode')}
         consequence={`${t('demotionEffect', { node })} ${describeVotersWithout(member, status)}`}
+        preview={() => demotionOf(node, false)}
         send={() => send(false)}
       />
     )
@@ -65,6 +66,7 @@ function Demotion({ member, status }: Props): ReactNode {
       <ConfirmByName
         name={t('nodeN', { node })}
         button={t('demoteByForce')}
+        preview={() => demotionOf(node, true)}
         send={() => send(true)}
       />
     </>

@@ -49,19 +49,31 @@ export const cancelRemoval = (id: number) =>
   requestChange({ method: 'POST', path: '/api/v1/cluster/keep', body: { node_id: id } })
 export const transferLeader = (to: number) =>
   requestChange({ method: 'POST', path: '/api/v1/cluster/transfer', body: { node_id: to } })
-export const removeMember = (id: number, isForced = false) =>
-  requestChange({
-    method: 'DELETE',
-    path: '/api/v1/cluster/nodes/{id}',
-    params: { id },
-    query: { force: isForced || undefined },
-  })
-export const promoteMember = (id: number) =>
-  requestChange({ method: 'POST', path: '/api/v1/cluster/nodes/{id}/promote', params: { id } })
+
+export const removalOf = (
+  id: number,
+  isForced: boolean,
+): Request<'DELETE', '/api/v1/cluster/nodes/{id}'> => ({
+  method: 'DELETE',
+  path: '/api/v1/cluster/nodes/{id}',
+  params: { id },
+  query: { force: isForced || undefined },
+})
+export const promotionOf = (id: number): Request<'POST', '/api/v1/cluster/nodes/{id}/promote'> => ({
+  method: 'POST',
+  path: '/api/v1/cluster/nodes/{id}/promote',
+  params: { id },
+})
+export const demotionOf = (
+  id: number,
+  isForced: boolean,
+): Request<'POST', '/api/v1/cluster/nodes/{id}/demote'> => ({
+  method: 'POST',
+  path: '/api/v1/cluster/nodes/{id}/demote',
+  params: { id },
+  query: { force: isForced || undefined },
+})
+export const removeMember = (id: number, isForced = false) => requestChange(removalOf(id, isForced))
+export const promoteMember = (id: number) => requestChange(promotionOf(id))
 export const demoteMember = (id: number, isForced: boolean) =>
-  requestChange({
-    method: 'POST',
-    path: '/api/v1/cluster/nodes/{id}/demote',
-    params: { id },
-    query: { force: isForced || undefined },
-  })
+  requestChange(demotionOf(id, isForced))

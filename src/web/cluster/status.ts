@@ -45,6 +45,10 @@ const describeTolerance = (text: TextKey, tolerance: Tolerance): string =>
 const otherVotersOf = ({ node_id: id }: Member, status: Status): readonly Member[] =>
   votersOf(status).filter(({ node_id }) => node_id !== id)
 
+/** The last voter can be neither removed nor demoted. */
+export const hasOtherVoters = (member: Member, status: Status): boolean =>
+  otherVotersOf(member, status).length > 0
+
 /** The fault tolerance that remains once this member no longer votes. */
 export function describeVotersWithout(member: Member, status: Status): string {
   const tolerance = toleranceOf(otherVotersOf(member, status))
@@ -68,6 +72,7 @@ export function describeGain(status: Status, newcomers: number): string {
   const joining = status.members.filter(member => isJoining(member) && member.replaces === null)
   const before = toleranceOf(votersOf(status))
   const after = toleranceOf(votersOf(status), joining.length + newcomers)
+  if (after.n === 0) return t('votersHaveNoRedundancy', { n: after.voters })
   return describeTolerance(after.n > before.n ? 'votersTolerate' : 'votersStillTolerate', after)
 }
 

@@ -1,10 +1,13 @@
 // The form that adds or edits a record.
 import { Checkbox } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
+import type { Write } from '../api/request'
 import { Field, type FieldReader, Form, LinesField, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
+import { useEdit } from '../parts/useEdit'
 import { numberOrText } from '../ui/Form'
-import { t } from '../ui/i18n'
+import { type TextKey, t } from '../ui/i18n'
+import { stringsOfQuoted, withOwnQuotesEscaped } from './quoted-text'
 import { examplesIn, OTHER_TYPE } from './record-types'
 import {
   changeRecord,
@@ -12,11 +15,17 @@ import {
   type DnsRecord,
   dataToType,
   type RecordFields,
+  recordChangeOf,
+  recordCreationOf,
   titleOf,
 } from './records'
 import type { Zone } from './zones'
 
 const mono = { input: 'mono' }
+const dataHints: { readonly [type: string]: TextKey } = {
+  TXT: 'dnsTextHint',
+  [OTHER_TYPE]: 'dnsOtherDataHint',
+}
 
 type Props = {
   readonly zone: Zone
@@ -26,6 +35,7 @@ type Props = {
 }
 
 export function RecordPanel({ zone, record, onClose }: Props): ReactNode {
+  const editing = useEdit(record)
   const examples = examplesIn(zone)
   const types = Object.keys(examples)
   const first = typedOf(record, types[0] ?? '')
@@ -34,11 +44,25 @@ export function RecordPanel({ zone, record, onClose }: Props): ReactNode {
   const [value, setValue] = useState(first.value)
   const hasStrings = choice === 'TXT' && wantsStrings
   const [name, data] = examples[choice] ?? []
+  const enteredIn = (readField: FieldReader): RecordFields => {
+    const typed = {
+      name: readField('name'),
+      type: readField('type'),
+      ttl: readField('ttl'),
+      value,
+      hasStrings,
+    }
+    return fieldsOf(typed, record && first)
+  }
+  const preview = (readField: FieldReader): Write | readonly Write[] => {
+    const fields = enteredIn(readField)
+    if (!record) return recordCreationOf(zone.name, fields)
+    if (editing.isGone || Object.keys(fields).length === 0) return []
+    return { ...recordChangeOf(record, fields), ifMatch: editing.edit().ifMatch }
+  }
   const send = async (readField: FieldReader): Promise<void> => {
-    const [name, type, ttl] = [readField('name'), readField('type'), readField('ttl')]
-    const typed = { name, type, ttl, value, hasStrings }
-    if (record) await changeRecord(record, fieldsOf(typed, first))
-    else await createRecord(zone.name, fieldsOf(typed))
+    if (record) await editing.save(enteredIn(readField), changeRecord)
+    else await createRecord(zone.name, enteredIn(readField))
     onClose()
   }
   const valueProps = {
@@ -48,7 +72,7 @@ export function RecordPanel({ zone, record, onClose }: Props): ReactNode {
   }
   return (
     <Panel title={record ? titleOf(record) : t('dnsNewRecord')} onClose={onClose}>
-      <Form button={t(record ? 'save' : 'create')} onCancel={onClose} send={send}>
+      <Form button={t(record ? 'save' : 'create')} onCancel={onClose} preview={preview} send={send}>
         <Field
           name="name"
           label={t('name')}
@@ -88,7 +112,7 @@ export function RecordPanel({ zone, record, onClose }: Props): ReactNode {
           <Field
             name="data"
             label={t('dnsData')}
-            description={t(choice === OTHER_TYPE ? 'dnsOtherDataHint' : 'dnsExample', {
+            description={t(dataHints[choice] ?? 'dnsExample', {
               data: data ?? '',
             })}
             required
@@ -129,7 +153,7 @@ function typedOf(record: DnsRecord | undefined, firstType: string): Typed {
   return {
     name: name === zone ? '@' : name.slice(0, -zone.length - 1),
     type,
-    value: strings?.join('\n') ?? dataToType(record),
+    value: strings?.map(withOwnQuotesEscaped).join('\n') ?? dataToType(record),
     ttl: String(ttl ?? ''),
     hasStrings: Boolean(strings),
   }
@@ -139,13 +163,20 @@ function typedOf(record: DnsRecord | undefined, firstType: string): Typed {
 function fieldsOf(typed: Typed, first?: Typed): RecordFields {
   const { name, type, value, hasStrings, ttl } = typed
   const isTouched = (field: keyof Typed): boolean => typed[field] !== first?.[field]
-  const data = hasStrings
-    ? { strings: value.replace(/\n$/, '').split('\n') }
-    : { data: value.trim() }
+  const data = /^(TXT|(TYPE)?16)$/i.test(type) ? textOf(value, hasStrings) : { data: value.trim() }
   return {
     ...(isTouched('name') && { name }),
     ...(isTouched('type') && { type: /^\d+$/.test(type) ? `TYPE${type}` : type }),
     ...((isTouched('type') || isTouched('value') || isTouched('hasStrings')) && data),
     ...(ttl !== (first?.ttl ?? '') && { ttl: numberOrText(ttl) }),
   }
+}
+
+/** A TXT's value. Quoted text is read as in a zone file, because providers print it that way. */
+function textOf(value: string, hasStrings: boolean): RecordFields {
+  const lines = hasStrings ? value.replace(/\n$/, '').split('\n') : [value.trim()]
+  const strings = stringsOfQuoted(value) ?? lines.flatMap(line => stringsOfQuoted(line) ?? line)
+  const [first] = strings
+  // The node cuts `data` into strings, so a long key may be pasted in one pair of quotes.
+  return !hasStrings && strings.length === 1 && first ? { data: first } : { strings }
 }

@@ -2,6 +2,7 @@
 import { type ReactNode, useState } from 'react'
 import { useVrfs } from '../networks/choices'
 import { Confirm } from '../parts/Confirm'
+import { EditForm } from '../parts/EditForm'
 import {
   CheckboxField,
   Field,
@@ -22,6 +23,7 @@ import {
   pageOf,
   type Zone,
   type ZoneFields,
+  zoneChangeOf,
   zoneDeletionOf,
 } from './zones'
 
@@ -65,15 +67,18 @@ type EditProps = { readonly zone: Zone; readonly onClose: () => void }
 
 export function EditZone({ zone, onClose }: EditProps): ReactNode {
   const [before] = useState(zone)
-  const save = async (readField: FieldReader): Promise<void> => {
-    await changeZone(before, fieldsOf(readField, before))
-    onClose()
-  }
   return (
     <Panel title={zone.name} onClose={onClose}>
-      <Form button={t('save')} onCancel={onClose} send={save}>
-        <Settings zone={before} />
-      </Form>
+      <EditForm
+        of={zone}
+        read={readField => fieldsOf(readField, before)}
+        preview={(changes, { opened, ifMatch }) => ({ ...zoneChangeOf(opened, changes), ifMatch })}
+        save={changeZone}
+        onCancel={onClose}
+        onDone={onClose}
+      >
+        {opened => <Settings zone={opened} />}
+      </EditForm>
       {zone.record_count > 0 ? (
         <p className="quiet">{t('dnsDeleteRecordsFirst')}</p>
       ) : (

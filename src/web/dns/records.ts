@@ -3,7 +3,9 @@ import { Action } from '../api/action'
 import { call } from '../api/call'
 import type { Entered, Request } from '../api/request'
 import type { Api } from '../api/types'
+import type { Edit } from '../parts/useEdit'
 import { t } from '../ui/i18n'
+import { quoted, withOwnQuotesEscaped } from './quoted-text'
 import { report } from './zones'
 
 export type DnsRecord = Api.DnsRecord
@@ -29,46 +31,53 @@ export function filterRecords(records: readonly DnsRecord[], filter: string): Dn
 }
 
 /** The data, or a TXT record's strings in quotes. */
-export const shownValueOf = ({ data, strings }: DnsRecord): string =>
-  strings?.map(string => `"${string}"`).join(' ') ?? data
+export const shownValueOf = ({ type, data, strings }: DnsRecord): string =>
+  strings?.map(quoted).join(' ') ?? (type === 'TXT' ? withOwnQuotesEscaped(data) : data)
 
 export const isDelegation = ({ type, name, zone }: DnsRecord): boolean =>
   type === 'NS' && name !== zone
 
 /** Without a final dot, a target of one label would be read as lying in the zone. */
-export const dataToType = ({ type, data }: DnsRecord): string =>
-  /^(CNAME|MX|SRV|NS|PTR)$/.test(type) && !data.includes('.') ? `${data}.` : data
+export function dataToType({ type, data }: DnsRecord): string {
+  if (type === 'TXT') return withOwnQuotesEscaped(data)
+  return /^(CNAME|MX|SRV|NS|PTR)$/.test(type) && !data.includes('.') ? `${data}.` : data
+}
 
 export const titleOf = ({ name, type }: DnsRecord): string => `${name} ${type}`
 const paramsOf = ({ zone, id }: DnsRecord) => ({ name: zone, id })
 
+export const recordCreationOf = (
+  zone: string,
+  fields: RecordFields,
+): Request<'POST', '/api/v1/zones/{name}/records'> => ({
+  method: 'POST',
+  path: '/api/v1/zones/{name}/records',
+  params: { name: zone },
+  body: fields as Api.NewDnsRecord,
+})
+
 export async function createRecord(zone: string, fields: RecordFields): Promise<void> {
   const action = new Action()
-  const record = await call(
-    {
-      method: 'POST',
-      path: '/api/v1/zones/{name}/records',
-      params: { name: zone },
-      body: fields as Api.NewDnsRecord,
-    },
-    { action },
-  )
+  const record = await call(recordCreationOf(zone, fields), { action })
   await report(action, t('itemCreated', { name: titleOf(record) }))
 }
 
-/** @throws Refusal if somebody has changed the record since `before` */
-export async function changeRecord(before: DnsRecord, changes: RecordFields): Promise<void> {
-  if (Object.keys(changes).length === 0) return
+export const recordChangeOf = (
+  record: DnsRecord,
+  changes: RecordFields,
+): Request<'PATCH', '/api/v1/zones/{name}/records/{id}'> => ({
+  method: 'PATCH',
+  path: '/api/v1/zones/{name}/records/{id}',
+  params: paramsOf(record),
+  body: changes as Api.DnsRecordPatch,
+})
+
+export async function changeRecord(
+  changes: RecordFields,
+  { opened, ifMatch }: Edit<DnsRecord>,
+): Promise<void> {
   const action = new Action()
-  const after = await call(
-    {
-      method: 'PATCH',
-      path: '/api/v1/zones/{name}/records/{id}',
-      params: paramsOf(before),
-      body: changes as Api.DnsRecordPatch,
-    },
-    { action, ifMatch: before.revision },
-  )
+  const after = await call(recordChangeOf(opened, changes), { action, ifMatch })
   await report(action, t('itemSaved', { name: titleOf(after) }))
 }
 

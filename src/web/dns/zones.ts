@@ -9,6 +9,7 @@ import type { Entered, Request } from '../api/request'
 import type { Api } from '../api/types'
 import { announce } from '../parts/announce'
 import { liveQueryKey, useItem, usePart } from '../parts/useData'
+import type { Edit } from '../parts/useEdit'
 import { usePagedList } from '../parts/usePagedList'
 import { t } from '../ui/i18n'
 
@@ -82,20 +83,23 @@ export async function createZone(fields: ZoneFields): Promise<Zone> {
   return zone
 }
 
-/** Sends only what differs from `before`, so that saving does not revert other users' changes. */
-export async function changeZone(before: Zone, fields: ZoneFields): Promise<void> {
-  const old: ZoneFields = before
-  const names = (Object.keys(fields) as (keyof ZoneFields)[]).filter(
-    name => JSON.stringify(fields[name]) !== JSON.stringify(old[name]),
-  )
-  if (names.length === 0) return
-  const body = Object.fromEntries(names.map(name => [name, fields[name]]))
+export const zoneChangeOf = (
+  { name }: Zone,
+  changes: ZoneFields,
+): Request<'PATCH', '/api/v1/zones/{name}'> => ({
+  method: 'PATCH',
+  path: '/api/v1/zones/{name}',
+  params: { name },
+  body: changes as Api.ZonePatch,
+})
+
+export async function changeZone(
+  changes: ZoneFields,
+  { opened, ifMatch }: Edit<Zone>,
+): Promise<void> {
   const action = new Action()
-  await call(
-    { method: 'PATCH', path: '/api/v1/zones/{name}', params: { name: before.name }, body },
-    { action },
-  )
-  await report(action, t('itemSaved', { name: before.name }))
+  await call(zoneChangeOf(opened, changes), { action, ifMatch })
+  await report(action, t('itemSaved', { name: opened.name }))
 }
 
 export const zoneDeletionOf = (name: string): Request<'DELETE', '/api/v1/zones/{name}'> => ({

@@ -6,12 +6,15 @@ import { Action } from '../api/action'
 import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
 import { signIn, useSession } from '../api/session'
+import type { Api } from '../api/types'
 import { announce } from '../parts/announce'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
+import type { Edit } from '../parts/useEdit'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
+import { LiveEditForm } from './LiveEditForm'
 import { roleMeanings } from './people'
 import type { SectionProps } from './SettingsPage'
 
@@ -21,13 +24,14 @@ export function AccountSettings({ sections }: SectionProps): ReactNode {
   const profile = useData(key, { path: '/api/auth/profile' })
   const session = useSession()
   const grants = session?.grants ?? []
-  const save = async (readField: FieldReader): Promise<void> => {
-    if (!profile) return
-    const body = { email: readField('email') }
+  const save = async (
+    body: { readonly email?: string },
+    { opened, ifMatch }: Edit<Api.Profile>,
+  ): Promise<void> => {
     const action = new Action()
-    await call({ method: 'PUT', path: '/api/auth/profile', body }, { action })
+    await call({ method: 'PUT', path: '/api/auth/profile', body }, { action, ifMatch })
     await queryClient.invalidateQueries({ queryKey: key })
-    announce(action, t('itemSaved', { name: profile.username }))
+    announce(action, t('itemSaved', { name: opened.username }))
   }
   const changePassword = async (
     _readTrimmed: FieldReader,
@@ -38,14 +42,17 @@ export function AccountSettings({ sections }: SectionProps): ReactNode {
     const newPassword = readField('new_password')
     if (newPassword !== readField('again'))
       throw new Refusal(400, t('passwordsDoNotMatch'), 'again')
-    await call({
-      method: 'PUT',
-      path: '/api/auth/password',
-      body: {
-        old_password: readField('old_password'),
-        new_password: newPassword,
+    await call(
+      {
+        method: 'PUT',
+        path: '/api/auth/password',
+        body: {
+          old_password: readField('old_password'),
+          new_password: newPassword,
+        },
       },
-    })
+      { ifMatch: null },
+    )
     form.reset()
     // Changing the password ends all the user's sessions, including this one.
     if (profile) await signIn(profile.username, newPassword)
@@ -62,15 +69,22 @@ export function AccountSettings({ sections }: SectionProps): ReactNode {
     >
       {sections}
       {profile && (
-        <Form key={profile.email} className="edit mail" button={t('save')} send={save}>
-          <Field
-            name="email"
-            label={t('email')}
-            type="email"
-            defaultValue={profile.email}
-            required
-          />
-        </Form>
+        <LiveEditForm
+          of={profile}
+          className="edit mail"
+          read={readField => ({ email: readField('email') })}
+          save={save}
+        >
+          {opened => (
+            <Field
+              name="email"
+              label={t('email')}
+              type="email"
+              defaultValue={opened.email}
+              required
+            />
+          )}
+        </LiveEditForm>
       )}
       {grants.length > 0 && (
         <>

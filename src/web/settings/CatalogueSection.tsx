@@ -1,13 +1,15 @@
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
-import { type ReactNode, useRef, useState } from 'react'
+import type { ReactNode } from 'react'
 import type { Entered } from '../api/request'
 import { useHasPermission } from '../api/session'
 import { Confirm } from '../parts/Confirm'
+import { EditForm } from '../parts/EditForm'
 import { type FieldReader, Form } from '../parts/Form'
 import { type Column, List } from '../parts/List'
 import { MissingPanel } from '../parts/Missing'
 import { Panel, SummaryPage } from '../parts/Page'
+import { useLastKnown } from '../parts/useEdit'
 import { Icon } from '../ui/Icon'
 import { type TextKey, t } from '../ui/i18n'
 import { Loading } from '../ui/Loading'
@@ -56,7 +58,8 @@ export function CatalogueSection<Row extends Entry, Body>({
     queryKey: catalogue.key,
     queryFn: ({ signal }) => catalogue.list(signal),
   })
-  const row = rows?.find(({ id }) => String(id) === selectedId)
+  const live = rows?.find(({ id }) => String(id) === selectedId)
+  const row = useLastKnown(live, selectedId)
   const isGone = rows && !row && selectedId !== '' && selectedId !== 'new'
   const close = (): void => navigate(`settings/${to}`)
   const remove = async (): Promise<void> => {
@@ -65,13 +68,29 @@ export function CatalogueSection<Row extends Entry, Body>({
   }
   const panel = mayChange && (row || selectedId === 'new') && (
     <Panel key={selectedId} title={row ? nameOf(row) : labels.add} onClose={close}>
-      <EntryForm row={row} catalogue={catalogue} fields={fields} read={read} onSaved={close} />
-      {row && details?.(row)}
-      {row && (
+      {row ? (
+        <EditForm
+          of={live}
+          read={read}
+          save={(changes, edit) => catalogue.change(changes as Entered<Body>, edit)}
+          onDone={close}
+        >
+          {fields}
+        </EditForm>
+      ) : (
+        <Form
+          button={t('create')}
+          send={readField => catalogue.create(read(readField)).then(close)}
+        >
+          {fields(undefined)}
+        </Form>
+      )}
+      {live && details?.(live)}
+      {live && (
         <Confirm
           button={t('delete')}
-          consequence={t(labels.deletion, { name: nameOf(row) })}
-          preview={() => catalogue.removalOf(row)}
+          consequence={t(labels.deletion, { name: nameOf(live) })}
+          preview={() => catalogue.removalOf(live)}
           send={remove}
         />
       )}
@@ -102,37 +121,5 @@ export function CatalogueSection<Row extends Entry, Body>({
         />
       )}
     </SummaryPage>
-  )
-}
-
-type FormProps<Row extends Entry, Body> = Pick<
-  Props<Row, Body>,
-  'catalogue' | 'fields' | 'read'
-> & {
-  readonly row: Row | undefined
-  readonly onSaved: () => void
-}
-
-function EntryForm<Row extends Entry, Body>(props: FormProps<Row, Body>): ReactNode {
-  const { catalogue, fields, read, onSaved } = props
-  // The fields keep the values with which they were opened, even if the list is read again.
-  const [row] = useState(props.row)
-  const opened = useRef<Entered<Body>>(null)
-  const save = async (readField: FieldReader): Promise<void> => {
-    const entered = read(readField)
-    if (row && opened.current) await catalogue.change(row, opened.current, entered)
-    else await catalogue.create(entered)
-    onSaved()
-  }
-  return (
-    <Form
-      send={save}
-      onOpen={readField => {
-        opened.current = read(readField)
-      }}
-      button={t(row ? 'save' : 'create')}
-    >
-      {fields(row)}
-    </Form>
   )
 }

@@ -28,8 +28,8 @@ const customFields = new Catalogue<CustomField, Api.NewCustomField>({
   nameOf: ({ field_name }) => field_name,
   list: signal => readWholeList({ path: '/api/custom-fields' }, signal),
   create: (body, action) => call({ method: 'POST', path: '/api/custom-fields', body }, { action }),
-  change: (params, { entity_type: _, ...body }, action) =>
-    call({ method: 'PUT', path: '/api/custom-fields/{id}', params, body }, { action }),
+  change: (params, { entity_type: _, ...body }, action, { ifMatch }) =>
+    call({ method: 'PUT', path: '/api/custom-fields/{id}', params, body }, { action, ifMatch }),
   removalPath: '/api/custom-fields/{id}',
 })
 

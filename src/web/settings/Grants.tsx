@@ -5,6 +5,7 @@ import {
   holderText,
   levelNames,
   limitsText,
+  revocationOf,
   revokeGrant,
   scopeText,
   wordsOf,
@@ -87,6 +88,7 @@ const columns = (): Column<Grant>[] => [
         variant="subtle"
         label={t('revokeGrant')}
         question={t('askRevokeGrant', wordsOf(grant))}
+        preview={() => revocationOf(grant)}
         work={() => revokeGrant(grant)}
         subject={`${holderText(grant)} ${scopeText(grant.scope)}`}
       />

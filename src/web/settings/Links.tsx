@@ -7,7 +7,7 @@ import { MissingPanel } from '../parts/Missing'
 import { Panel, SummaryPage } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { useAllPages } from '../parts/useAllPages'
-import { linksKey, type PublicLink, pageOf, revokeLink } from '../sharing/links'
+import { linksKey, type PublicLink, pageOf, revocationOf, revokeLink } from '../sharing/links'
 import { exactTime, formatRelativeTime, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { Loading } from '../ui/Loading'
@@ -39,6 +39,7 @@ export function Links({ selectedId, sections }: SectionProps): ReactNode {
             <Confirm
               button={t('revokeLink')}
               consequence={t('goesWithLink')}
+              preview={() => revocationOf(link)}
               send={async () => {
                 await revokeLink(link)
                 close()

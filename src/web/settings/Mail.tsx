@@ -1,11 +1,14 @@
 // Mail settings: the SMTP server and the recipient of alerts.
 import type { ReactNode } from 'react'
+import type { Entered } from '../api/request'
+import type { Api } from '../api/types'
 import { ActionButton } from '../parts/ActionButton'
-import { Field, type FieldReader, Form } from '../parts/Form'
+import { Field, type FieldReader } from '../parts/Form'
 import { SummaryPage } from '../parts/Page'
 import { numberOrText } from '../ui/Form'
 import { type TextKey, t } from '../ui/i18n'
 import { showError, showNotice } from '../ui/Notice'
+import { LiveEditForm } from './LiveEditForm'
 import type { SectionProps } from './SettingsPage'
 import { changeSettings, type SystemSettings, sendTestMail, useSystemSettings } from './system'
 
@@ -18,17 +21,14 @@ const fields = [
   { name: 'smtp_from', label: 'mailFrom', placeholder: 'ipam@example.com' },
 ] as const satisfies readonly { name: keyof SystemSettings; label: TextKey; placeholder: string }[]
 
+function read(readField: FieldReader): Entered<Api.SystemConfigChange> {
+  const texts = Object.fromEntries(fields.map(({ name }) => [name, readField(name) || null]))
+  return { ...texts, smtp_port: numberOrText(readField('smtp_port')) }
+}
+
 export function Mail({ sections }: SectionProps): ReactNode {
   const settings = useSystemSettings()
   const { alert_email: recipient, smtp_host: host } = settings ?? {}
-  const save = async (readField: FieldReader): Promise<void> => {
-    if (!settings) return
-    const changed = fields
-      .map(({ name }) => [name, readField(name)] as const)
-      .filter(([name, text]) => text !== String(settings[name] ?? ''))
-      .map(([name, text]) => [name, name === 'smtp_port' ? numberOrText(text) : text || null])
-    await changeSettings(Object.fromEntries(changed))
-  }
   const sendTest = async (): Promise<void> => {
     const error = await sendTestMail()
     if (error) showError(error)
@@ -43,26 +43,28 @@ export function Mail({ sections }: SectionProps): ReactNode {
     >
       {sections}
       {settings && (
-        <Form
-          key={JSON.stringify(settings)}
+        <LiveEditForm
+          of={settings}
           className="edit mail"
-          button={t('save')}
-          send={save}
+          read={read}
+          save={changeSettings}
           others={
             recipient && host && <ActionButton work={sendTest}>{t('sendTestMail')}</ActionButton>
           }
         >
-          {fields.map(({ name, label, placeholder }) => (
-            <Field
-              key={name}
-              name={name}
-              label={t(label)}
-              placeholder={placeholder}
-              type={name === 'smtp_password' ? 'password' : 'text'}
-              defaultValue={String(settings[name] ?? '')}
-            />
-          ))}
-        </Form>
+          {opened =>
+            fields.map(({ name, label, placeholder }) => (
+              <Field
+                key={name}
+                name={name}
+                label={t(label)}
+                placeholder={placeholder}
+                type={name === 'smtp_password' ? 'password' : 'text'}
+                defaultValue={String(opened[name] ?? '')}
+              />
+            ))
+          }
+        </LiveEditForm>
       )}
     </SummaryPage>
   )

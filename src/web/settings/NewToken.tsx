@@ -1,14 +1,15 @@
-import { Button } from '@mantine/core'
+import { Button, Checkbox } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { readScope, ScopeFields } from '../access/ScopeFields'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { now } from '../api/clock'
+import { useStatus } from '../cluster/useStatus'
 import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { type TextKey, t } from '../ui/i18n'
-import { ansibleSnippet, curlSnippet, pythonSnippet, terraformSnippet } from './snippets'
+import { ansibleSnippet, CA_PATH, curlSnippet, pythonSnippet, terraformSnippet } from './snippets'
 
 export const tokensKey = ['tokens']
 const DAY_MS = 86_400_000
@@ -53,14 +54,7 @@ export function NewToken({ user, onClose }: Props): ReactNode {
       <Panel title={t('newToken')} onClose={onClose}>
         <p>{t('shownOnce')}</p>
         <Snippet label={t('token')} text={token} />
-        <h3>curl</h3>
-        <Snippet label="curl" text={curlSnippet(token)} />
-        <h3>Python</h3>
-        <Snippet label="Python" isCode text={pythonSnippet(token)} />
-        <h3>Ansible (netbox.netbox)</h3>
-        <Snippet label="Ansible" text={ansibleSnippet(token)} />
-        <h3>Terraform (e-breuninger/netbox)</h3>
-        <Snippet label="Terraform" text={terraformSnippet(token)} />
+        <Examples token={token} />
         <Button onClick={onClose}>{t('done')}</Button>
       </Panel>
     )
@@ -83,5 +77,35 @@ export function NewToken({ user, onClose }: Props): ReactNode {
         <ScopeFields everywhere={t('notNarrowed')} />
       </Form>
     </Panel>
+  )
+}
+
+function Examples({ token }: { readonly token: string }): ReactNode {
+  const status = useStatus()
+  // A page cannot read its own certificate. A cluster that can invite has its own CA, but a proxy in front may not use it.
+  const isDirect = status?.members.some(({ api_url: url }) => url?.endsWith(`:${location.port}`))
+  const [choice, setChoice] = useState<boolean>()
+  const isTls = location.protocol === 'https:'
+  const hasOwnCa = isTls && (choice ?? Boolean(status?.can_invite && isDirect))
+  const caPath = hasOwnCa ? CA_PATH : undefined
+  return (
+    <>
+      {isTls && (
+        <Checkbox
+          label={t('usesClusterCa')}
+          description={t('usesClusterCaHint', { path: CA_PATH })}
+          checked={hasOwnCa}
+          onChange={event => setChoice(event.currentTarget.checked)}
+        />
+      )}
+      <h3>curl</h3>
+      <Snippet label="curl" text={curlSnippet(token, caPath)} />
+      <h3>Python</h3>
+      <Snippet label="Python" isCode text={pythonSnippet(token, caPath)} />
+      <h3>Ansible (netbox.netbox)</h3>
+      <Snippet label="Ansible" text={ansibleSnippet(token)} />
+      <h3>Terraform (e-breuninger/netbox)</h3>
+      <Snippet label="Terraform" text={terraformSnippet(token)} />
+    </>
   )
 }

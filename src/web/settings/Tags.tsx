@@ -16,8 +16,8 @@ const tags = new Catalogue<Tag, Api.NewTag>({
   nameOf: ({ name }) => name,
   list: signal => readWholeList({ path: '/api/tags' }, signal),
   create: (body, action) => call({ method: 'POST', path: '/api/tags', body }, { action }),
-  change: (params, body, action) =>
-    call({ method: 'PUT', path: '/api/tags/{id}', params, body }, { action }),
+  change: (params, body, action, { ifMatch }) =>
+    call({ method: 'PUT', path: '/api/tags/{id}', params, body }, { action, ifMatch }),
   removalPath: '/api/tags/{id}',
 })
 

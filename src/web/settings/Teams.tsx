@@ -6,6 +6,7 @@ import type { Api } from '../api/types'
 import { withListChanges } from '../parts/changed-fields'
 import { Field } from '../parts/Form'
 import { readWholeList } from '../parts/useData'
+import type { Edit } from '../parts/useEdit'
 import { t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { CatalogueSection } from './CatalogueSection'
@@ -21,22 +22,22 @@ export const teams = new Catalogue<Api.Team, Api.NewTeam>({
   removalPath: '/api/v1/teams/{id}',
 })
 
-/** The API replaces whole lists, which would bring back a member whom somebody else has removed since `before`. */
+/** The API replaces whole lists, so a save after a conflict would bring back a member whom somebody else has removed. */
 async function changeTeam(
   params: Entry,
   changes: Api.TeamPatch,
   action: Action,
-  before: Api.TeamPatch,
+  { opened, ifMatch }: Edit<Api.Team>,
 ): Promise<Api.Team> {
   const path = '/api/v1/teams/{id}'
   const current = await call({ method: 'GET', path, params })
   const { users, groups } = changes
   const body = {
     ...changes,
-    ...(users && { users: withListChanges(current.users, before.users ?? [], users) }),
-    ...(groups && { groups: withListChanges(current.groups, before.groups ?? [], groups) }),
+    ...(users && { users: withListChanges(current.users, opened.users, users) }),
+    ...(groups && { groups: withListChanges(current.groups, opened.groups, groups) }),
   }
-  return call({ method: 'PATCH', path, params, body }, { action, ifMatch: current.revision })
+  return call({ method: 'PATCH', path, params, body }, { action, ifMatch })
 }
 
 const split = (text: string, separator: RegExp): string[] =>

@@ -1,4 +1,4 @@
-// The user's API tokens, or with `?user=` those of a service account. A new token is shown with usage examples.
+// The user's API tokens, or with `?user=` those of another user. A new token is shown with usage examples.
 
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
@@ -10,7 +10,7 @@ import { ConfirmByName } from '../parts/ConfirmByName'
 import { type Column, List } from '../parts/List'
 import { MissingPanel } from '../parts/Missing'
 import { Panel, SummaryPage } from '../parts/Page'
-import { useWholeList } from '../parts/useData'
+import { useData, useWholeList } from '../parts/useData'
 import { Icon } from '../ui/Icon'
 import { exactTime, formatRelativeTime, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
@@ -18,6 +18,7 @@ import { Loading } from '../ui/Loading'
 import { showNotice } from '../ui/Notice'
 import { navigate, useLocation } from '../ui/route'
 import { NewToken, tokensKey } from './NewToken'
+import { usersKey } from './people'
 import type { SectionProps } from './SettingsPage'
 
 export type Token = Api.Token
@@ -29,6 +30,9 @@ export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
     path: '/api/v1/tokens',
     query: { user: user || undefined },
   })
+  // An admin can list and revoke a person's tokens, but can create them only for a service account.
+  const users = useData(usersKey, { path: '/api/users' }, Boolean(user))?.data
+  const mayCreate = !user || users?.some(one => one.username === user && one.is_service)
   const close = (): void => navigate(`settings/tokens${query}`)
   const token = tokens?.find(({ id }) => id === selectedId)
   const panel =
@@ -48,14 +52,19 @@ export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
       panel={panel}
     >
       {sections}
-      <div className="bar">
-        <Button
-          leftSection={<Icon name="plus" />}
-          onClick={() => navigate(`settings/tokens/new${query}`)}
-        >
-          {t('newToken')}
-        </Button>
-      </div>
+      {mayCreate && (
+        <div className="bar">
+          <Button
+            leftSection={<Icon name="plus" />}
+            onClick={() => navigate(`settings/tokens/new${query}`)}
+          >
+            {t('newToken')}
+          </Button>
+        </div>
+      )}
+      {user && tokens?.length === 0 && (
+        <p className="quiet">{t('noTokensOfUser', { name: user })}</p>
+      )}
       {!tokens && <Loading />}
       {tokens && tokens.length > 0 && (
         <List
@@ -111,8 +120,9 @@ type Props = { readonly token: Token; readonly onClose: () => void }
 function TokenPanel({ token, onClose }: Props): ReactNode {
   const { id, description, hint, created_at: createdAt } = token
   const name = description || hint
+  const revocation = { method: 'DELETE', path: '/api/v1/tokens/{id}', params: { id } } as const
   const revoke = async (): Promise<void> => {
-    await call({ method: 'DELETE', path: '/api/v1/tokens/{id}', params: { id } })
+    await call(revocation)
     showNotice(t('tokenRevoked', { name }))
     await queryClient.invalidateQueries({ queryKey: tokensKey })
     onClose()
@@ -129,6 +139,7 @@ function TokenPanel({ token, onClose }: Props): ReactNode {
         name={name}
         button={t('revokeToken')}
         consequence={t('goesWithToken')}
+        preview={() => revocation}
         send={revoke}
       />
     </Panel>

@@ -8,19 +8,22 @@ import { ConfirmByName } from '../parts/ConfirmByName'
 import { Field, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
-import { t } from '../ui/i18n'
+import { exactTime, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { navigate } from '../ui/route'
+import { LiveEditForm } from './LiveEditForm'
 import {
   changeUser,
   createServiceAccount,
   createUser,
   deleteUser,
+  lockEndOf,
   newPassword,
   type Role,
   roleMeanings,
   roleNames,
   type User,
+  userChangeOf,
   userDeletionOf,
 } from './people'
 
@@ -85,56 +88,72 @@ export function NewServiceAccount({ onClose }: { readonly onClose: () => void })
   )
 }
 
-type Props = { readonly user: User; readonly isMe: boolean; readonly onClose: () => void }
+type Props = {
+  readonly user: User
+  readonly isGone: boolean
+  readonly isMe: boolean
+  readonly onClose: () => void
+}
 
-export function UserPanel({ user, isMe, onClose }: Props): ReactNode {
+export function UserPanel({ user, isGone, isMe, onClose }: Props): ReactNode {
   const [password, setPassword] = useState('')
   const { username: name, is_active: isActive, is_service: isService } = user
   const grants = useGrantsOfUser(name)
+  const ofUser = new URLSearchParams({ user: name })
+  // Lifting the lock would also activate a deactivated user, so it is not offered for one.
+  const lockEnd = isActive ? lockEndOf(user) : null
+  const [nextPassword, setNextPassword] = useState(newPassword)
   const resetPassword = async (): Promise<void> => {
-    const next = newPassword()
-    await changeUser(user, { password: next })
-    setPassword(next)
+    await changeUser(user, { password: nextPassword })
+    setPassword(nextPassword)
+    setNextPassword(newPassword())
   }
   return (
     <Panel title={name} onClose={onClose}>
-      <Form
-        key={`${user.role} ${user.email}`}
-        button={t('save')}
-        send={async readField => {
-          const [email, role] = [readField('email'), (readField('role') || user.role) as Role]
-          const changes = {
-            ...(!isService && email !== user.email && { email }),
-            ...(role !== user.role && { role }),
-          }
-          if (Object.keys(changes).length > 0) await changeUser(user, changes)
-        }}
+      {lockEnd && (
+        <section className="user-lock">
+          <p className="soon-word">{t('lockedUntil', { name, time: exactTime(lockEnd) })}</p>
+          <ActionButton work={() => changeUser(user, { is_active: true }, user.revision)}>
+            {t('liftLock')}
+          </ActionButton>
+        </section>
+      )}
+      <LiveEditForm
+        of={isGone ? null : user}
+        read={readField => ({
+          ...(!isService && { email: readField('email') }),
+          ...(!isMe && { role: readField('role') as Role }),
+        })}
+        save={(changes, { opened, ifMatch }) => changeUser(opened, changes, ifMatch)}
       >
-        {!isService && (
-          <Field name="email" label={t('email')} type="email" defaultValue={user.email} />
+        {opened => (
+          <>
+            {!isService && (
+              <Field name="email" label={t('email')} type="email" defaultValue={opened.email} />
+            )}
+            {!isMe && <RoleChoice chosen={opened.role} />}
+          </>
         )}
-        {!isMe && <RoleChoice chosen={user.role} />}
-      </Form>
+      </LiveEditForm>
       <GrantSection
         title={t('whatUserMay', { name })}
         note={`${t(roleNames[user.role])}: ${t(roleMeanings[user.role])}`}
         grants={grants}
         subject={{ user: name }}
       />
-      {isService && (
-        <p className="way">
-          <Link to={`settings/tokens?${new URLSearchParams({ user: name })}`}>
-            {t('tokensOf', { name })}
-          </Link>
-        </p>
-      )}
+      <p className="way">
+        <Link to={isMe ? 'settings/tokens' : `settings/tokens?${ofUser}`}>
+          {t('tokensOf', { name })}
+        </Link>
+        <Link to={`settings/webhooks?${ofUser}`}>{t('webhooksOf', { name })}</Link>
+      </p>
       {password && (
         <>
           <p>{t('newPasswordIs')}</p>
           <Snippet label={t('password')} text={password} />
         </>
       )}
-      {!isMe && (
+      {!isMe && !isGone && (
         <section className="more-deeds">
           <ActionButton work={() => changeUser(user, { is_active: !isActive })}>
             {t(isActive ? 'lockOut' : 'unlock')}
@@ -143,6 +162,7 @@ export function UserPanel({ user, isMe, onClose }: Props): ReactNode {
             <Confirm
               button={t('resetPassword')}
               consequence={t('goesWithPassword', { name })}
+              preview={() => userChangeOf(user, { password: nextPassword })}
               send={resetPassword}
             />
           )}

@@ -5,21 +5,25 @@ import { type Column, List } from '../parts/List'
 import { MissingPanel } from '../parts/Missing'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
+import { useLastKnown } from '../parts/useEdit'
 import { Icon } from '../ui/Icon'
 import { exactTime, formatRelativeTime, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { Loading } from '../ui/Loading'
 import { navigate } from '../ui/route'
-import { roleNames, type User } from './people'
+import { lockEndOf, roleNames, type User, usersKey } from './people'
 import type { SectionProps } from './SettingsPage'
 import { Invitation, NewServiceAccount, UserPanel } from './UserPanel'
+import { usePolling } from './usePolling'
 
 /** The settings page that lists the users. `sections` is the row of links to all settings pages. */
 export function Users({ selectedId, sections }: SectionProps): ReactNode {
-  const users = useData(['users'], { path: '/api/users' })?.data
+  usePolling(usersKey)
+  const users = useData(usersKey, { path: '/api/users' })?.data
   const myUsername = useSession()?.user?.username
   const close = (): void => navigate('settings/users')
-  const user = users?.find(({ id }) => String(id) === selectedId)
+  const live = users?.find(({ id }) => String(id) === selectedId)
+  const user = useLastKnown(live, selectedId)
   const activeUsers = users?.filter(({ is_active, is_service }) => is_active && !is_service) ?? []
   const adminCount = activeUsers.filter(({ role }) => role === 'admin').length
   return (
@@ -37,6 +41,7 @@ export function Users({ selectedId, sections }: SectionProps): ReactNode {
           <UserPanel
             key={user.id}
             user={user}
+            isGone={!live}
             isMe={user.username === myUsername}
             onClose={close}
           />
@@ -86,15 +91,19 @@ const columns = (): Column<User>[] => [
   {
     title: t('lastSignIn'),
     cellClass: 'quiet',
-    cell: ({ last_login: time, is_active: isActive }) =>
-      isActive ? (
-        time && (
-          <time dateTime={time} title={exactTime(time)}>
-            {formatRelativeTime(time)}
-          </time>
-        )
-      ) : (
-        <span className="soon-word">{t('isLockedOut')}</span>
-      ),
+    cell: user => <LastSignIn user={user} />,
   },
 ]
+
+function LastSignIn({ user }: { readonly user: User }): ReactNode {
+  const { last_login: time } = user
+  if (!user.is_active) return <span className="soon-word">{t('isLockedOut')}</span>
+  if (lockEndOf(user)) return <span className="soon-word">{t('lockedByFailures')}</span>
+  return (
+    time && (
+      <time dateTime={time} title={exactTime(time)}>
+        {formatRelativeTime(time)}
+      </time>
+    )
+  )
+}

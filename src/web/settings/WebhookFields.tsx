@@ -93,7 +93,7 @@ export function settingsOf(
   const format = data.has('slack') ? 'slack' : 'json'
   return {
     url: readField('url'),
-    ...(format !== (webhook?.format ?? 'json') && { format }),
+    ...((webhook || format !== 'json') && { format }),
     actions: [...new Set([...events, ...splitList(readField('actions'))])],
     vrf: readField('vrf') || null,
     cidr: readField('cidr') || null,

@@ -1,48 +1,41 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
+import { now } from '../api/clock'
 import { useMay } from '../api/rights'
 import { ActionButton } from '../parts/ActionButton'
 import { ConfirmByName } from '../parts/ConfirmByName'
-import { type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
-import { useData } from '../parts/useData'
-import { exactTime, formatRelativeTime, t } from '../ui/i18n'
+import { t } from '../ui/i18n'
 import { showError, showNotice } from '../ui/Notice'
 import { navigate } from '../ui/route'
+import { Deliveries, type TestDelivery } from './Deliveries'
+import { LiveEditForm } from './LiveEditForm'
 import { settingsOf, WebhookFields } from './WebhookFields'
 import {
   changeWebhook,
   deleteWebhook,
+  lacksOwnerAccess,
   pathOf,
   type Webhook,
   webhookDeletionOf,
-  webhooksKey,
 } from './webhook-api'
 
-type Props = { readonly hook: Webhook; readonly onClose: () => void }
+type Props = { readonly hook: Webhook; readonly isGone: boolean; readonly onClose: () => void }
 
 /** A webhook's panel: its settings, a test button and its deliveries. */
-export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
+export function WebhookPanel({ hook: webhook, isGone, onClose }: Props): ReactNode {
   const mayChange = useMay('manage')
+  const [tests, setTests] = useState<readonly TestDelivery[]>([])
   const { kind, url, is_active: isActive } = webhook
-  const formKey = [
-    url,
-    webhook.events,
-    webhook.vrf,
-    webhook.cidr,
-    webhook.description,
-    webhook.format,
-    webhook.has_authorization,
-  ]
-  const save = (readField: FieldReader, form: HTMLFormElement): Promise<void> =>
-    changeWebhook(webhook, settingsOf(kind, readField, form, webhook))
+  const lacksAccess = lacksOwnerAccess(webhook)
   const sendTest = async (): Promise<void> => {
-    const result = await call({
-      method: 'POST',
-      path: `${pathOf(webhook)}/test`,
-      params: { id: webhook.id },
-    })
-    if (result.error_message) showError(result.error_message)
+    const result = await call(
+      { method: 'POST', path: `${pathOf(webhook)}/test`, params: { id: webhook.id } },
+      { skipsRetry: true },
+    )
+    const test = { ...result, delivered_at: new Date(now()).toISOString() }
+    setTests(earlier => [test, ...earlier])
+    if (result.error_message) showError(t('testFailed', { reason: result.error_message }))
     else
       showNotice(
         t('testDelivered', { status: result.status_code ?? 0, n: result.response_time_ms ?? 0 }),
@@ -50,28 +43,35 @@ export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
   }
   return (
     <Panel title={url} isMono onClose={onClose}>
-      {mayChange && (
-        <>
-          <div className="buttons">
-            <ActionButton work={sendTest}>{t('sendTest')}</ActionButton>
+      {lacksAccess && <p className="wrong-word">{t('hookWaitsForOwner')}</p>}
+      {mayChange && !isGone && (
+        <div className="buttons hook-buttons">
+          <ActionButton work={sendTest}>{t('sendTest')}</ActionButton>
+          {!lacksAccess && (
             <ActionButton work={() => changeWebhook(webhook, { is_active: !isActive })}>
               {t(isActive ? 'disable' : 'enable')}
             </ActionButton>
-            {webhook.disabled_by_failures && (
-              <ActionButton
-                work={() => changeWebhook(webhook, { is_active: true, resend_missed: true })}
-              >
-                {t('hookResend')}
-              </ActionButton>
-            )}
-          </div>
-          <Form key={JSON.stringify(formKey)} button={t('save')} send={save}>
-            <WebhookFields kind={kind} webhook={webhook} />
-          </Form>
-        </>
+          )}
+          {webhook.disabled_by_failures && !lacksAccess && (
+            <ActionButton
+              work={() => changeWebhook(webhook, { is_active: true, resend_missed: true })}
+            >
+              {t('hookResend')}
+            </ActionButton>
+          )}
+        </div>
       )}
-      <Deliveries webhook={webhook} />
       {mayChange && (
+        <LiveEditForm
+          of={isGone ? null : webhook}
+          read={(readField, form) => settingsOf(kind, readField, form, webhook)}
+          save={(changes, { opened, ifMatch }) => changeWebhook(opened, changes, ifMatch)}
+        >
+          {opened => <WebhookFields kind={kind} webhook={opened} />}
+        </LiveEditForm>
+      )}
+      {!isGone && <Deliveries webhook={webhook} tests={tests} />}
+      {mayChange && !isGone && (
         <ConfirmByName
           name={url}
           button={t('deleteWebhook')}
@@ -84,47 +84,5 @@ export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
         />
       )}
     </Panel>
-  )
-}
-
-const DELIVERIES_MAX = 50
-
-function Deliveries({ webhook }: { readonly webhook: Webhook }): ReactNode {
-  const isForChanges = webhook.kind === 'changes'
-  const response = useData([...webhooksKey, webhook.id], {
-    path: `${pathOf(webhook)}/deliveries`,
-    params: { id: webhook.id },
-    query: isForChanges ? { limit: DELIVERIES_MAX } : { page_size: DELIVERIES_MAX },
-  })
-  const deliveries = response && 'deliveries' in response ? response.deliveries : response
-  return (
-    <section className="deliveries">
-      <h3>{t('deliveries')}</h3>
-      {deliveries?.length === 0 && <p className="quiet">{t('noDeliveries')}</p>}
-      <ul>
-        {deliveries?.map(delivery => (
-          <li key={`${delivery.delivery_id} ${delivery.attempt_number} ${delivery.delivered_at}`}>
-            {'event_type' in delivery && <span className="mono">{delivery.event_type}</span>}
-            <time
-              className="quiet"
-              dateTime={delivery.delivered_at}
-              title={exactTime(delivery.delivered_at)}
-            >
-              {formatRelativeTime(delivery.delivered_at)}
-            </time>
-            {delivery.error_message ? (
-              <p className="wrong-word">{delivery.error_message}</p>
-            ) : (
-              <span className="quiet num">
-                {delivery.status_code}, {delivery.response_time_ms} ms
-              </span>
-            )}
-          </li>
-        ))}
-      </ul>
-      {deliveries?.length === DELIVERIES_MAX && (
-        <p className="quiet">{t('onlyLatestN', { n: DELIVERIES_MAX })}</p>
-      )}
-    </section>
   )
 }

@@ -1,4 +1,4 @@
-// Lists webhooks and their delivery status.
+// Lists webhooks and their delivery status. With `?user=`, it lists only those of that user.
 
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
@@ -7,15 +7,23 @@ import { useHasPermission } from '../api/session'
 import { type Column, List } from '../parts/List'
 import { MissingPanel } from '../parts/Missing'
 import { SummaryPage } from '../parts/Page'
+import { useLastKnown } from '../parts/useEdit'
 import { Icon } from '../ui/Icon'
 import { exactTime, formatRelativeTime, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { Loading } from '../ui/Loading'
-import { navigate } from '../ui/route'
+import { navigate, useLocation } from '../ui/route'
 import { NewWebhook } from './NewWebhook'
 import type { SectionProps } from './SettingsPage'
+import { usePolling } from './usePolling'
 import { WebhookPanel } from './WebhookPanel'
-import { useWebhooks, type Webhook, type WebhookKind } from './webhook-api'
+import {
+  stoppedText,
+  useWebhooks,
+  type Webhook,
+  type WebhookKind,
+  webhooksKey,
+} from './webhook-api'
 
 const newKinds = new Map<string, WebhookKind>([
   ['new', 'changes'],
@@ -24,9 +32,14 @@ const newKinds = new Map<string, WebhookKind>([
 
 export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
   const [mayCreate, mayCreateForRegions] = [useMay('manage'), useHasPermission('update')]
-  const webhooks = useWebhooks()
-  const close = (): void => navigate('settings/webhooks')
-  const webhook = webhooks?.find(({ id }) => id === selectedId)
+  const isAdmin = useHasPermission('admin')
+  const user = useLocation().query.get('user')
+  const query = user ? `?${new URLSearchParams({ user })}` : ''
+  usePolling(webhooksKey)
+  const webhooks = useWebhooks()?.filter(({ created_by: owner }) => !user || owner === user)
+  const close = (): void => navigate(`settings/webhooks${query}`)
+  const live = webhooks?.find(({ id }) => id === selectedId)
+  const webhook = useLastKnown(live, selectedId)
   const failingCount = webhooks?.filter(({ failure_count: failures }) => failures > 0).length ?? 0
   const activeCount = webhooks?.filter(({ is_active }) => is_active).length ?? 0
   const summary =
@@ -37,7 +50,7 @@ export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
   const panel = newKind ? (
     mayCreate && <NewWebhook key={newKind} kind={newKind} onClose={close} />
   ) : webhook ? (
-    <WebhookPanel key={selectedId} hook={webhook} onClose={close} />
+    <WebhookPanel key={selectedId} hook={webhook} isGone={!live} onClose={close} />
   ) : (
     webhooks && selectedId !== '' && <MissingPanel list="settings/webhooks" />
   )
@@ -45,12 +58,19 @@ export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
     <SummaryPage
       title={t('webhooks')}
       headline={
-        failingCount > 0 ? `${summary} ${t('webhooksFailing', { n: failingCount })}` : summary
+        user
+          ? t('webhooksOf', { name: user })
+          : failingCount > 0
+            ? `${summary} ${t('webhooksFailing', { n: failingCount })}`
+            : summary
       }
       panel={panel}
     >
       {sections}
-      {mayCreate && (
+      {user && webhooks?.length === 0 && (
+        <p className="quiet">{t('noWebhooksOfUser', { name: user })}</p>
+      )}
+      {mayCreate && !user && (
         <div className="bar">
           <Button
             leftSection={<Icon name="plus" />}
@@ -70,20 +90,25 @@ export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
         <List
           label={t('webhooks')}
           rows={webhooks}
-          columns={columns()}
+          columns={[...columns(query), ...(isAdmin ? [ownerColumn()] : [])]}
           keyOf={({ id }) => id}
-          isSelected={row => row === webhook}
+          isSelected={({ id }) => id === selectedId}
         />
       )}
     </SummaryPage>
   )
 }
 
-const columns = (): Column<Webhook>[] => [
+const ownerColumn = (): Column<Webhook> => ({
+  title: t('owner'),
+  cell: ({ created_by }) => created_by,
+})
+
+const columns = (query: string): Column<Webhook>[] => [
   {
     title: t('url'),
     cell: ({ id, url }) => (
-      <Link to={`settings/webhooks/${id}`} className="row-link mono">
+      <Link to={`settings/webhooks/${id}${query}`} className="row-link mono">
         {url}
       </Link>
     ),
@@ -123,8 +148,3 @@ const columns = (): Column<Webhook>[] => [
       ),
   },
 ]
-
-function stoppedText({ stopped_reason: reason, disabled_by_failures: hasFailed }: Webhook) {
-  if (reason === null) return hasFailed ? 'stoppedByFailures' : 'switchedOff'
-  return reason === 'token-revoked' ? 'stoppedByToken' : 'stoppedByAccess'
-}

@@ -5,7 +5,7 @@ import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Entered, Request } from '../api/request'
 import { announce } from '../parts/announce'
-import { changedFields } from '../parts/changed-fields'
+import type { Edit } from '../parts/useEdit'
 import { t } from '../ui/i18n'
 
 export type Entry = { readonly id: number | string }
@@ -18,12 +18,12 @@ type Definition<Row extends Entry, Body> = {
   readonly nameOf: (row: Row) => string
   readonly list: (signal: AbortSignal) => Promise<Row[]>
   readonly create: (body: Body, action: Action) => Promise<Row>
-  /** @param changes only the fields that differ from `before` */
+  /** @param changes only the fields that the user has changed */
   readonly change: (
     params: Entry,
     changes: Partial<Body>,
     action: Action,
-    before: Partial<Body>,
+    edit: Edit<Row>,
   ) => Promise<Row>
   readonly removalPath: RemovalPath
 }
@@ -48,16 +48,11 @@ export class Catalogue<Row extends Entry, Body> {
     await this.#announce(action, t('itemCreated', { name: nameOf(created) }))
   }
 
-  /** @param opened what the form held before the user edited it */
-  async change(row: Row, opened: Entered<Body>, entered: Entered<Body>): Promise<void> {
+  async change(changes: Entered<Body>, edit: Edit<Row>): Promise<void> {
     const { change, nameOf } = this.#rows
-    const params = { id: row.id }
-    const before = opened as Partial<Body>
-    const after = entered as Partial<Body>
-    const changes = changedFields(before, after)
-    if (Object.keys(changes).length === 0) return
     const action = new Action()
-    const changed = await change(params, changes, action, before)
+    const params = { id: edit.opened.id }
+    const changed = await change(params, changes as Partial<Body>, action, edit)
     await this.#announce(action, t('itemSaved', { name: nameOf(changed) }))
   }
 

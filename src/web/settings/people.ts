@@ -3,6 +3,7 @@
 import { Action } from '../api/action'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import { now } from '../api/clock'
 import type { Request } from '../api/request'
 import type { Api } from '../api/types'
 import { announce } from '../parts/announce'
@@ -27,7 +28,12 @@ export const roleMeanings = {
   member: 'canWhatIsGranted',
 } as const
 
-const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: ['users'] })
+export const usersKey = ['users']
+const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: usersKey })
+
+/** @returns when the lock after too many failed sign-ins ends; null if there is none */
+export const lockEndOf = ({ locked_until: until }: User): string | null =>
+  until && Date.parse(until) > now() ? until : null
 
 export type NewUser = Pick<User, 'username' | 'email' | 'role'> & { readonly password: string }
 
@@ -49,10 +55,22 @@ export async function createServiceAccount(name: string, role: Role): Promise<nu
 
 type Changes = Partial<Pick<User, 'email' | 'role' | 'is_active'>> & { readonly password?: string }
 
-export async function changeUser({ id, username }: User, changes: Changes): Promise<void> {
+export const userChangeOf = ({ id }: User, body: Changes): Request<'PUT', '/api/users/{id}'> => ({
+  method: 'PUT',
+  path: '/api/users/{id}',
+  params: { id },
+  body,
+})
+
+/** @param ifMatch null for a button, which sets one value whatever else has changed */
+export async function changeUser(
+  user: User,
+  changes: Changes,
+  ifMatch: number | null = null,
+): Promise<void> {
   const action = new Action()
-  await call({ method: 'PUT', path: '/api/users/{id}', params: { id }, body: changes }, { action })
-  announce(action, t('userUpdated', { name: username }))
+  await call(userChangeOf(user, changes), { action, ifMatch })
+  announce(action, t('userUpdated', { name: user.username }))
   await refresh()
 }
 

@@ -4,25 +4,33 @@ import { apiBase, linkTo } from '../api/request'
 /** Single-quotes text for the shell. */
 const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`
 
-export function curlSnippet(token: string): string {
+/** Where `ipam cluster init` and `ipam cluster join` put the cluster's own CA. */
+export const CA_PATH = '/etc/ipam/ca.pem'
+
+/** @param caPath a file with the CA that has issued the node's certificate */
+export function curlSnippet(token: string, caPath?: string): string {
   const url = linkTo({ path: '/api/v1/networks' }).href
-  return `curl -sS -H ${quoted(`Authorization: Bearer ${token}`)} ${quoted(url)}`
+  const ca = caPath ? `--cacert ${quoted(caPath)} ` : ''
+  return `curl -sS ${ca}-H ${quoted(`Authorization: Bearer ${token}`)} ${quoted(url)}`
 }
 
 /** Values are quoted with JSON.stringify, whose output is also a valid Python string literal. */
-export function pythonSnippet(token: string): string {
+export function pythonSnippet(token: string, caPath?: string): string {
+  const cafile = caPath ? `cafile=${JSON.stringify(caPath)}` : ''
   return `import json
+import ssl
 import urllib.request
 
 API = ${JSON.stringify(new URL('api/v1/', apiBase).href)}
 TOKEN = ${JSON.stringify(token)}
+TLS = ssl.create_default_context(${cafile})
 
 
 def ipam(path, body=None):
     headers = {"Authorization": "Bearer " + TOKEN, "Content-Type": "application/json"}
     data = None if body is None else json.dumps(body).encode()
     request = urllib.request.Request(API + path, data, headers)
-    with urllib.request.urlopen(request) as answer:
+    with urllib.request.urlopen(request, context=TLS) as answer:
         return json.load(answer)
 
 

@@ -7,6 +7,7 @@ import type { Entered } from '../api/request'
 import type { Api } from '../api/types'
 import { announce } from '../parts/announce'
 import { useData } from '../parts/useData'
+import type { Edit } from '../parts/useEdit'
 import { t } from '../ui/i18n'
 
 export type SystemSettings = Api.SystemConfig
@@ -20,11 +21,13 @@ export const useSystemSettings = (isEnabled = true): SystemSettings | undefined 
 type Changes = Entered<Api.SystemConfigChange>
 
 /** @throws Refusal */
-export async function changeSettings(changed: Changes): Promise<void> {
-  if (Object.keys(changed).length === 0) return
+export async function changeSettings(
+  changed: Changes,
+  { ifMatch }: Edit<SystemSettings>,
+): Promise<void> {
   const action = new Action()
   const body = changed as Api.SystemConfigChange
-  await call({ method: 'PUT', path: '/api/system/config', body }, { action })
+  await call({ method: 'PUT', path: '/api/system/config', body }, { action, ifMatch })
   await queryClient.invalidateQueries({ queryKey: settingsKey })
   announce(action, t('settingsSaved'))
 }

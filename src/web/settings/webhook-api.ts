@@ -1,5 +1,6 @@
 // The webhooks of /api/v1, for any change, and those of /ipam, for regions, in one form; and the calls that change them.
 
+import { useQuery } from '@tanstack/react-query'
 import { Action } from '../api/action'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
@@ -8,8 +9,8 @@ import { useHasPermission, useReadsAll } from '../api/session'
 import type { Api } from '../api/types'
 import { announce } from '../parts/announce'
 import { useAllPages } from '../parts/useAllPages'
-import { useWholeList } from '../parts/useData'
-import { t } from '../ui/i18n'
+import { readWholeList } from '../parts/useData'
+import { type TextKey, t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
 
 export const webhookPaths = { changes: '/api/v1/webhooks', regions: '/ipam/webhooks' } as const
@@ -21,7 +22,6 @@ export type Settings = Entered<Api.ChangeWebhookPatch & Api.WebhookChange>
 export type Webhook = Omit<Api.ChangeWebhook, 'actions'> & {
   readonly kind: WebhookKind
   readonly events: readonly string[]
-  readonly settings: Settings
 }
 
 export const webhooksKey = ['webhooks']
@@ -31,17 +31,21 @@ export const refreshWebhooks = (): Promise<void> =>
 export const pathOf = ({ kind }: Webhook) => `${webhookPaths[kind]}/{id}` as const
 
 /** The user's own, or for an admin everybody's; undefined while loading. */
-export function useWebhooks(): readonly Webhook[] | undefined {
+export function useWebhooks(isEnabled = true): readonly Webhook[] | undefined {
   const isAdmin = useHasPermission('admin')
   const readsAll = useReadsAll()
   const loaded = useAllPages(
     [...webhooksKey, 'regions'],
     { path: webhookPaths.regions, ...(isAdmin && { query: { all: true } }) },
     page => page.webhooks,
-    readsAll,
+    readsAll && isEnabled,
   )
   const forRegions = readsAll ? loaded : []
-  const forChanges = useWholeList([...webhooksKey, 'changes'], { path: webhookPaths.changes })
+  const forChanges = useQuery({
+    queryKey: [...webhooksKey, 'changes'],
+    queryFn: ({ signal }) => readWholeList({ path: webhookPaths.changes }, signal),
+    enabled: isEnabled,
+  }).data
   return forChanges && forRegions && [...forChanges.map(ofChanges), ...forRegions.map(ofRegions)]
 }
 
@@ -49,7 +53,6 @@ const ofChanges = (settings: Api.ChangeWebhook): Webhook => ({
   ...settings,
   kind: 'changes',
   events: settings.actions,
-  settings,
 })
 
 const ofRegions = (settings: Api.Webhook): Webhook => ({
@@ -60,32 +63,34 @@ const ofRegions = (settings: Api.Webhook): Webhook => ({
   vrf: null,
   cidr: null,
   format: 'json',
-  settings,
 })
 
-/** Saves the fields that differ. */
-export async function changeWebhook(webhook: Webhook, wanted: Settings): Promise<void> {
-  const { settings, url } = webhook
-  const names = (Object.keys(wanted) as (keyof Settings)[]).filter(
-    name => comparable(wanted[name]) !== comparable(settings[name]),
-  )
-  // The server needs the URL again for another format.
-  if (names.includes('format')) names.push('url')
+/** @param ifMatch null for a button, which sets one value whatever else has changed */
+export async function changeWebhook(
+  webhook: Webhook,
+  changes: Settings,
+  ifMatch: number | null = null,
+): Promise<void> {
   const action = new Action()
-  if (names.length > 0) {
-    const body = Object.fromEntries(names.map(name => [name, wanted[name]]))
-    await call(
-      { method: 'PATCH', path: pathOf(webhook), params: { id: webhook.id }, body },
-      { action },
-    )
-    await refreshWebhooks()
-  }
-  announce(action, t('itemSaved', { name: url }))
+  const body = changes as Api.ChangeWebhookPatch & Api.WebhookChange
+  // The server needs the URL again for another format.
+  const url = 'format' in changes ? { url: webhook.url } : {}
+  await call(
+    {
+      method: 'PATCH',
+      path: pathOf(webhook),
+      params: { id: webhook.id },
+      body: { ...url, ...body },
+    },
+    { action, ifMatch },
+  )
+  await refreshWebhooks()
+  announce(action, t('itemSaved', { name: webhook.url }))
 }
 
-/** The form lists events in its own order, which is no change. */
-const comparable = (value: unknown): string =>
-  JSON.stringify(Array.isArray(value) ? [...value].sort() : value)
+/** Whether it has stopped for a reason that enabling it does not remove. */
+export const lacksOwnerAccess = ({ stopped_reason: reason }: Webhook): boolean =>
+  reason !== null && reason !== 'token-revoked'
 
 export const webhookDeletionOf = (
   webhook: Webhook,
@@ -99,4 +104,12 @@ export async function deleteWebhook(webhook: Webhook): Promise<void> {
   await call(webhookDeletionOf(webhook))
   showNotice(t('itemDeleted', { name: webhook.url }))
   await refreshWebhooks()
+}
+
+export function stoppedText({
+  stopped_reason: reason,
+  disabled_by_failures: hasFailed,
+}: Webhook): TextKey {
+  if (reason === null) return hasFailed ? 'stoppedByFailures' : 'switchedOff'
+  return reason === 'token-revoked' ? 'stoppedByToken' : 'stoppedByAccess'
 }

@@ -2,6 +2,7 @@
 
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Request } from '../api/request'
 import type { Api } from '../api/types'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
@@ -25,8 +26,14 @@ export async function createLink(type: Shared, id: string, name: string): Promis
   return link
 }
 
-export async function revokeLink({ share_id: id, description }: PublicLink): Promise<void> {
-  await call({ method: 'DELETE', path: '/ipam/shares/{share}', params: { share: id } })
-  showNotice(t('itemDeleted', { name: description ?? t('link') }))
+export const revocationOf = (link: PublicLink): Request<'DELETE', '/ipam/shares/{share}'> => ({
+  method: 'DELETE',
+  path: '/ipam/shares/{share}',
+  params: { share: link.share_id },
+})
+
+export async function revokeLink(link: PublicLink): Promise<void> {
+  await call(revocationOf(link))
+  showNotice(t('itemDeleted', { name: link.description ?? t('link') }))
   await refresh()
 }

@@ -73,3 +73,17 @@ t.test('a replayed request does not wait for a change that was reversed since', 
   t.equal((await demote()).status, 204)
   t.notOk(harness.gateway.store.reads.cluster()?.members[2]?.nonVoting)
 })
+
+t.test('a dry run has the refusal or the warnings of a change, and requests nothing', async t => {
+  const harness = await start(t)
+  const members = () => harness.gateway.store.reads.cluster()?.members
+  const before = members()
+  configure(harness, [1, 2, 3])
+  t.has(await harness.call('POST', `/dry-run${NODES}/3/demote`), {
+    json: { dry_run: true, warnings: [{ code: 'two-voters' }] },
+  })
+  t.has(await harness.call('DELETE', `/dry-run${NODES}/3`), { json: { dry_run: true } })
+  configure(harness, [1, 2, 3], 2)
+  t.has(await harness.call('DELETE', `/dry-run${NODES}/3`), { json: { reason: 'quorum-at-risk' } })
+  t.strictSame(members(), before)
+})

@@ -149,3 +149,19 @@ t.test('a record of another type needs only an address of its target', async t =
   const both = [record('shop', 'MX', '10 erp-1'), host('erp-1', 2)]
   t.same(targetsLeft(worldAfter(both).run(release(1))), [])
 })
+
+t.test('a zone that loses a network warns of the names that it no longer publishes', async t => {
+  const warningsOf = (networks: string[], version = 21) => {
+    const outcome = worldAfter([], new World(true, version)).run(
+      editZone('corp.example', { networks }),
+    )
+    return outcome.ok ? (outcome.warnings ?? []) : outcome.refusal
+  }
+  t.strictSame(warningsOf(['fd00::/64']), [
+    { code: 'names-unpublished', zone: 'corp.example', count: 1, names: 'erp-1.corp.example' },
+    { code: 'cname-left-behind', name: 'erp.corp.example', target: 'erp-1.corp.example' },
+  ])
+  t.strictSame(warningsOf(['10.0.0.0/24']), [], 'a smaller network still has the host')
+  t.strictSame(warningsOf(['10.0.0.0/7']), [], 'and so does a larger one')
+  t.strictSame(warningsOf(['fd00::/64'], 20), [])
+})

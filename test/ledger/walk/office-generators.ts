@@ -146,6 +146,7 @@ export const officeGenerators = {
       ...webhookCredentials(draw),
     },
     ...draw.some({ resendMissed: true }, 0.1),
+    ...draw.some({ ifRevision: 1 }, 0.05),
   }),
   'webhook.delete': draw => ({ id: webhookId(draw) }),
   'deliveries.record': draw => {

@@ -54,6 +54,7 @@ t.test('each trouble is named once, with its node and its cure', async t => {
   const alone = { leader: null, dead: [1, 3] }
   const missingAndEnded = [/^unreachable 1/, /^unreachable 3/, /^certificate 2/]
   const leaving = { nodeId: 2, leaving: true } as ClusterIdentity['members'][number]
+  const invited = { nodeId: 4, invited: true, dataUuid: null } as ClusterIdentity['members'][number]
   const membership = { voters: [1, 2, 3], votersOutgoing: [] }
   const raft = { membership, conflicts: new Map([[2, 'forgot']]) } as unknown as Examination['raft']
   const rows: readonly (readonly [Day, ...RegExp[]])[] = [
@@ -65,6 +66,10 @@ t.test('each trouble is named once, with its node and its cure', async t => {
     [{ leader: null, dead: [2, 3] }, /^no-leader .*recover/, /^unreachable 2/, /^unreachable 3/],
     [{ dead: [2], more: { raft } }, /^history-conflict 2 .*put back/],
     [{ progress: { match: 4990 } }],
+    [
+      { learners: [4], dead: [4], cluster: { members: [invited] } },
+      /^change-held 4 .*not connected yet/,
+    ],
     [withFacts({ canServe: false }), /^not-serving 2 .*readyz/],
     [{ progress: { cannotServe: true } }, /^not-serving 2 /],
     [{ progress: { match: 100 } }, /^lagging 2 .*4900 entries/],

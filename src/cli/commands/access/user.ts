@@ -24,6 +24,12 @@ const columns: readonly Column<Api.User>[] = [
   { title: 'LAST LOGIN', value: user => user.last_login, optional: true },
 ]
 
+/** Shown only while an account is locked after failed logins. */
+const lockColumn: Column<Api.User> = {
+  title: 'LOCKED UNTIL',
+  value: ({ locked_until: until }) => (until && Date.parse(until) > Date.now() ? until : null),
+}
+
 /** Shown only if there is a service account, or a user of an identity provider. */
 const kindColumn: Column<Api.User> = {
   title: 'KIND',
@@ -131,7 +137,7 @@ function listCommand(io: ProcessIo): Command {
       answer,
       rows,
       rowsField: 'data',
-      columns: rows.some(kindColumn.value) ? [...columns, kindColumn] : columns,
+      columns: [...columns, ...[kindColumn, lockColumn].filter(({ value }) => rows.some(value))],
       emptyText: 'No users found.',
     })
   })
@@ -182,7 +188,7 @@ function setActiveCommand(
 
 function deleteCommand(io: ProcessIo): Command {
   const command = withConfirmOptions(withClientOptions(new Command('delete')))
-    .description('delete a user and all their tokens')
+    .description('delete a user with their tokens and webhooks')
     .addArgument(nameArgument())
   return command.action(async (name: string, options: ConfirmOptions) => {
     const { client, output } = contextOf(command, io)

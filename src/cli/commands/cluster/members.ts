@@ -214,10 +214,16 @@ async function runChange(command: Command, io: ProcessIo, change: Change): Promi
     wait,
     timeoutMs: timeout === undefined ? null : timeout * 1000,
     onProgress: message => io.stderr(`${message} …\n`),
-  })
+  }).catch(throwWithForceOption)
   const text = wait ? change.doneMessage(status) : 'The change is under way: ipam cluster status'
   if (output.format === 'json') output.write(`${JSON.stringify({ done: wait })}\n`)
   else await show(output, { done: wait }, () => text)
+}
+
+/** The server names its query parameter, for which the command line has an option. */
+function throwWithForceOption(error: unknown): never {
+  if (error instanceof RefusedError) error.message = error.message.replace('force=true', '--force')
+  throw error
 }
 
 /** The server's own warning arrives only after the removal. An unavailable status must not block a repair. */

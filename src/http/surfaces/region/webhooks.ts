@@ -6,12 +6,13 @@ import { omitUndefined } from '../../../lib/index.js'
 import { expectResult } from '../../../service/index.js'
 import { noStoreHeaders } from '../../answer/send.js'
 import type { Call } from '../../call.js'
-import { withSignal } from '../../call-signal.js'
+import { whenClientGone } from '../../call-signal.js'
 import { submit } from '../../commands/submit.js'
 import {
   newSealedSecret,
   requireAccessForResend,
   requireUrl,
+  revisionCondition,
   sealedAuthorization,
   secretOf,
 } from '../../commands/webhook-commands.js'
@@ -102,6 +103,7 @@ const updateWebhook = defineRoute({
     "Your own; admins can change anyone's. Omitted fields are unchanged. Once re-enabled, it gets only new events, unless `resend_missed` is set.",
   permission: 'update',
   exampleId: uuid => uuid('webhook', 2),
+  conditional: true,
   body: schemas.WebhookChange,
   example: { description: 'Tells the network team' },
   // Reads the current webhook, so that an update may send its read-only fields back unchanged.
@@ -128,7 +130,10 @@ const updateWebhook = defineRoute({
       requireAccessForResend(call, requireWebhook(call))
     }
     const resend = body.resend_missed ? { resendMissed: true } : {}
-    const command = { type: 'webhook.update', id, set, ...resend } as const
+    const isConditional = call.header('if-match') !== undefined
+    if (isConditional) await call.awaitLinearizableRead()
+    const condition = isConditional ? revisionCondition(call, requireWebhook(call)) : {}
+    const command = { type: 'webhook.update', id, set, ...resend, ...condition } as const
     const { result, headers } = await submit(call, command, body)
     const { webhook } = expectResult(result, 'webhook')
     return { status: 200, body: schemas.Webhook.toJson(webhook, call), headers }
@@ -158,13 +163,13 @@ const testWebhook = defineRoute({
   tag,
   summary: 'Send a test event to a webhook and see the response',
   description:
-    'This node immediately sends a signed `test` event with no data, even if the webhook is disabled. It is not retried or listed under deliveries.',
+    'This node immediately sends a signed `test` event with no data, even if the webhook is disabled. It waits for the receiver for up to `webhooks.timeout`, and is not retried or listed under deliveries.',
   permission: 'update',
   answers: { 200: { description: 'The result.', schema: WebhookTestResult.schema } },
   handle: async call => {
     await call.awaitLinearizableRead()
     const webhook = requireWebhook(call)
-    const result = await withSignal(call, signal => call.app.testSender.webhook(webhook, signal))
+    const result = await call.app.testSender.webhook(webhook, whenClientGone(call))
     return { status: 200, body: WebhookTestResult.toJson(result) }
   },
 })
@@ -177,6 +182,7 @@ const deleteWebhook = defineRoute({
   summary: 'Delete a webhook',
   description: "Your own; admins can delete anyone's. Queued events are dropped.",
   permission: 'update',
+  previewable: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {
     const id = requireWebhookId(call)

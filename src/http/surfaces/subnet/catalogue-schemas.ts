@@ -44,6 +44,7 @@ export const Tag = Type.Object(
     description: stringOrNull,
     created_at: time,
     updated_at: time,
+    revision: Type.Integer({ description: 'For `If-Match`.' }),
   },
   { title: 'Tag', ...noExtraFields },
 )
@@ -102,6 +103,7 @@ export const SystemConfig = view<SettingsWithoutSecrets>('SystemConfig', {
   smtp_from: [stringOrNull, settings => settings.smtpFrom],
   alert_email: [stringOrNull, settings => settings.alertEmail],
   backup_retention_days: [Type.Integer(days), settings => settings.backupRetentionDays],
+  revision: [Type.Integer({ description: 'For `If-Match`.' }), ({ revision }) => revision],
 })
 
 const email = Type.String({

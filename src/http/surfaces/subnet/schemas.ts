@@ -7,7 +7,14 @@ import type { IssuedToken } from '../../../service/index.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
 import { type ViewFields, view } from '../../answer/view.js'
 import { tokenDetails, tokenId } from '../../resources/tokens.js'
-import { email, profileFields, role, theme, userFields } from '../../resources/users.js'
+import {
+  email,
+  profileFields,
+  revisionField,
+  role,
+  theme,
+  userFields,
+} from '../../resources/users.js'
 
 const USERNAME_CHARS_MAX = 256
 const PASSWORD_CHARS_MAX = 512
@@ -59,7 +66,7 @@ export const SignedIn = view<IssuedToken, UserRow>('SignedIn', {
   user: [SignedInUser.schema, (_, user) => SignedInUser.toObject(user)],
 })
 
-export const Profile = view<UserRow>('Profile', profileFields)
+export const Profile = view<UserRow>('Profile', { ...profileFields, ...revisionField })
 
 export const ProfileChange = Type.Object(
   { email: Type.Optional(email), theme: Type.Optional(theme) },

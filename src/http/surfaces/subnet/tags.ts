@@ -121,9 +121,9 @@ const deleteTag = defineRoute({
   },
 })
 
-function present({ id, name, color, description, createdMs, updatedMs }: Tag) {
+function present({ id, name, color, description, createdMs, updatedMs, revision }: Tag) {
   const times = { created_at: timestamp(createdMs), updated_at: timestamp(updatedMs) }
-  return { id, name, color, description, ...times }
+  return { id, name, color, description, ...times, revision }
 }
 
 function notFound(text: string): ApiError {

@@ -99,6 +99,7 @@ const updateUser = defineRoute({
   description:
     "Omitted fields are unchanged. A new password or is_active: false revokes all the user's access tokens and the tokens of `ipam login` at once; is_active: true also unlocks the account.",
   permission: 'admin',
+  previewable: true,
   conditional: true,
   body: schemas.UserChange,
   example: { email: 'anna.smith@example.com' },

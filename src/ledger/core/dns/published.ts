@@ -42,6 +42,16 @@ export type NameWarning =
       readonly name: string
       readonly target: string
     }
+  /** `names` lists the first few of them. */
+  | {
+      readonly code: 'names-unpublished'
+      readonly zone: string
+      readonly count: number
+      readonly names: string
+    }
+  | { readonly code: 'many-names-unpublished'; readonly zone: string }
+  /** The API gives this warning, and it is not stored. */
+  | { readonly code: 'txt-keeps-quotes' }
   | AnswerWarning<'name-hidden-by-cname'>
   | AnswerWarning<'name-delegated'>
   /** `name` is the target of the record that overrides the host's PTR. */

@@ -73,7 +73,7 @@ export function withholdNames(context: CommandContext, ids: ReadonlySet<number>)
   }
 }
 
-function zonesAfter(zones: ZoneView, changes: readonly ZoneChange[]): ZoneView {
+export function zonesAfter(zones: ZoneView, changes: readonly ZoneChange[]): ZoneView {
   const changedIds = new Set(changes.map(({ before }) => before?.id))
   const unchanged = zones.all().filter(({ id }) => !changedIds.has(id))
   return ZoneTable.of([...unchanged, ...changes.flatMap(({ after }) => after ?? [])])
@@ -116,7 +116,10 @@ function* candidates(
   }
 }
 
-function networksOnlyIn(zone: Zone | null, other: Zone | null): { vrfId: number; cidr: Cidr }[] {
+export function networksOnlyIn(
+  zone: Zone | null,
+  other: Zone | null,
+): { vrfId: number; cidr: Cidr }[] {
   if (zone === null) return []
   const shared = new Set(other?.vrfId === zone.vrfId ? other.networks : [])
   return zone.networks
@@ -124,7 +127,11 @@ function networksOnlyIn(zone: Zone | null, other: Zone | null): { vrfId: number;
     .map(text => ({ vrfId: zone.vrfId, cidr: storedCidr(text) }))
 }
 
-function networksOverlapping({ space }: CommandContext, vrfId: number, cidr: Cidr): NetworkNode[] {
+export function networksOverlapping(
+  { space }: CommandContext,
+  vrfId: number,
+  cidr: Cidr,
+): NetworkNode[] {
   const { exact, parent } = space.locate(vrfId, cidr)
   const around = exact ?? parent ?? space.outside.of(vrfId, cidr.family)
   const inside = relatedNetworksOf(space, vrfId, cidr, Infinity).inside

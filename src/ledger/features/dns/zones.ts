@@ -21,6 +21,7 @@ import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { zonesAffectedBy } from './affected-zones.js'
 import { checkArrivingNames, withholdNames } from './arriving-names.js'
 import { Zone, zonesMaxOf } from './entities.js'
+import { warnOfLeavingNames } from './leaving-names.js'
 import { SERIAL_MAX, serialOffsetOf } from './serial-arithmetic.js'
 import { changedZone, NAME_RULE, type ZoneContext } from './zone-terms.js'
 
@@ -66,6 +67,7 @@ export function updateZone(context: CommandContext, command: Command<'zone.updat
 function storeWithNames(context: CommandContext, old: Zone | null, zone: Zone): Decision {
   const withheldIds = checkArrivingNames(context, [{ before: old, after: zone }])
   if (isFailure(withheldIds)) return withheldIds
+  if (old !== null) warnOfLeavingNames(context, old, zone)
   withholdNames(context, withheldIds)
   return answerWith(storeZone(context, old, zone))
 }

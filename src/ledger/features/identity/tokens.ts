@@ -81,12 +81,19 @@ function checkScopes(context: CommandContext, scopes: readonly Scope[]): Refused
   return scopes.map(scope => checkScope(context, scope)).find(Boolean) ?? null
 }
 
+export function tokenToRevoke(
+  { identities }: CommandContext,
+  { id }: Command<'api-token.revoke'>,
+): ApiToken | Refused {
+  return identities.apiToken(id) ?? refuse({ code: 'api-token-not-found', id })
+}
+
 export function revokeApiToken(
   context: CommandContext,
-  { id }: Command<'api-token.revoke'>,
+  command: Command<'api-token.revoke'>,
 ): Decision {
-  const token = context.identities.apiToken(id)
-  if (token === null) return refuse({ code: 'api-token-not-found', id })
+  const token = tokenToRevoke(context, command)
+  if (isFailure(token)) return token
   endApiToken(context, token)
   if (context.version >= PROMISE_VERSION) stopWebhooksOf(context, token)
   return done()

@@ -11,6 +11,7 @@ import { changesNothing } from '../../core/no-change.js'
 import { imageOf } from '../../declarations/record.js'
 import type { ChangeAction } from '../kinds.js'
 import { leaveTeams } from '../teams/teams.js'
+import { deleteWebhooksOf } from '../webhooks/webhooks.js'
 import { USERS_MAX } from './commands.js'
 
 /**
@@ -124,6 +125,7 @@ export function deleteUser(context: CommandContext, command: Command<'user.delet
   const old = userToDelete(context, command)
   if (isFailure(old)) return old
   leaveTeams(context, old)
+  deleteWebhooksOf(context, id)
   context.identities.deleteUser(old)
   context.record('user.deleted', 'user', id, imageOf(User, old), null)
   return done()

@@ -2,7 +2,11 @@
 
 import { secretField } from '../../core/sealed.js'
 import { type AnyCommandOf, command, since } from '../../declarations/command.js'
-import { MODEL_VERSION, WEBHOOK_OPTIONS_VERSION } from '../../declarations/command-versions.js'
+import {
+  MODEL_VERSION,
+  WEBHOOK_OPTIONS_VERSION,
+  WEBHOOK_OWNER_VERSION,
+} from '../../declarations/command-versions.js'
 import {
   count,
   enumCodeList,
@@ -84,6 +88,7 @@ export const webhookCommands = {
     }),
     /** Without this, a re-enabled webhook gets only new events. */
     resendMissed: since(WEBHOOK_OPTIONS_VERSION, optional(flag)),
+    ifRevision: since(WEBHOOK_OWNER_VERSION, optional(count)),
   }),
   /** Also deletes pending retries. `personal.tidy` deletes the recorded attempts later. */
   'webhook.delete': command(122, 6, 'update', { id: count }),

@@ -3,12 +3,16 @@
 import { isFailure } from '../../../lib/index.js'
 import type { ApiToken } from '../../core/access/identity.js'
 import { seesVrf } from '../../core/access/touch.js'
+import { checkRevision } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { changesNothing } from '../../core/no-change.js'
 import { findAsOwnerOrAdmin, isShownToToken, notSignedIn, tokenOf } from '../../core/ownership.js'
-import { WEBHOOK_OPTIONS_VERSION } from '../../declarations/command-versions.js'
+import {
+  WEBHOOK_OPTIONS_VERSION,
+  WEBHOOK_OWNER_VERSION,
+} from '../../declarations/command-versions.js'
 import { imageOf } from '../../declarations/record.js'
 import type { ChangeAction } from '../kinds.js'
 import { WEBHOOKS_MAX, WEBHOOKS_OF_CLUSTER_MAX } from './commands.js'
@@ -17,6 +21,14 @@ import { asksForAlerts } from './filter.js'
 import { checkResend, isDisabledByFailures, resumption } from './missed-events.js'
 import { endOfEntry } from './position.js'
 import { checkSecret, checkWebhook } from './webhook-checks.js'
+
+type WebhooksWarning<Code> = { readonly code: Code; readonly count: number; readonly urls: string }
+
+/** `urls` lists the first few of them. */
+export type WebhookWarning =
+  WebhooksWarning<'webhooks-deleted'> | WebhooksWarning<'webhooks-stopped'>
+
+const URLS_SHOWN_MAX = 10
 
 export function createWebhook(
   context: CommandContext,
@@ -63,7 +75,7 @@ export function createWebhook(
 
 export function updateWebhook(
   context: CommandContext,
-  { id, set, resendMissed = false }: Command<'webhook.update'>,
+  { id, set, resendMissed = false, ifRevision }: Command<'webhook.update'>,
 ): Decision {
   const lookup = findWebhook(context, id)
   if (isFailure(lookup)) return lookup
@@ -72,6 +84,7 @@ export function updateWebhook(
     return invalid('filter', '(a filter)', 'cannot be given to a webhook with events')
   const edited = editedWebhook(found, set)
   const refused =
+    checkRevision(ifRevision ?? null, found.revision) ??
     checkWebhook(edited) ??
     checkVrf(context, set.filter?.vrfId) ??
     checkAlerts(context, found, set.filter?.actions) ??
@@ -113,6 +126,7 @@ function tokenAfter(context: CommandContext, before: Webhook, after: Webhook): n
 /** Switches off the webhooks of a token that is revoked. */
 export function stopWebhooksOf(context: CommandContext, token: ApiToken): void {
   const { webhooks } = context.rows
+  const stoppedOnes: Webhook[] = []
   for (const id of webhooks.webhookIdsOf(token.userId)) {
     const webhook = webhooks.webhook(id)
     if (webhook?.apiTokenId !== token.id) continue
@@ -120,7 +134,30 @@ export function stopWebhooksOf(context: CommandContext, token: ApiToken): void {
     if (!webhook.isActive && !couldResend) continue
     const stopped = { isActive: false, apiTokenId: REVOKED_TOKEN }
     changeWebhook(context, 'webhook.disabled', webhook, stopped)
+    stoppedOnes.push(webhook)
   }
+  // A narrowed token, which can revoke only itself, is told only of its own webhooks.
+  warnOfWebhooks(context, 'webhooks-stopped', stoppedOnes)
+}
+
+/** Deletes the webhooks of a user who is deleted. In earlier versions, `personal.tidy` does that later. */
+export function deleteWebhooksOf(context: CommandContext, userId: number): void {
+  if (context.version < WEBHOOK_OWNER_VERSION) return
+  const { webhooks } = context.rows
+  const owned = webhooks.webhookIdsOf(userId).flatMap(id => webhooks.webhook(id) ?? [])
+  for (const webhook of owned) removeWebhook(context, webhook)
+  warnOfWebhooks(context, 'webhooks-deleted', owned)
+}
+
+function warnOfWebhooks(
+  context: CommandContext,
+  code: WebhookWarning['code'],
+  webhooks: readonly Webhook[],
+): void {
+  if (context.version < WEBHOOK_OWNER_VERSION || webhooks.length === 0) return
+  const shown = webhooks.slice(0, URLS_SHOWN_MAX).map(({ url }) => url)
+  const urls = [...shown, ...(webhooks.length > shown.length ? ['…'] : [])].join(', ')
+  context.warn({ code, count: webhooks.length, urls })
 }
 
 /** @returns the updated webhook */
@@ -145,9 +182,13 @@ export function deleteWebhook(
 ): Decision {
   const lookup = findWebhook(context, id)
   if (isFailure(lookup)) return lookup
-  context.rows.webhooks.deleteWebhook(id)
-  context.record('webhook.deleted', 'webhook', id, imageOf(Webhook, lookup.found), null)
+  removeWebhook(context, lookup.found)
   return done()
+}
+
+function removeWebhook(context: CommandContext, webhook: Webhook): void {
+  context.rows.webhooks.deleteWebhook(webhook.id)
+  context.record('webhook.deleted', 'webhook', webhook.id, imageOf(Webhook, webhook), null)
 }
 
 function findWebhook(context: CommandContext, id: number) {

@@ -278,3 +278,21 @@ t.test('a webhook for alerts stops when its owner is no longer an admin', async 
   setRole('manager')
   t.equal(lossOfWebhook(world.ledger.identities(), webhook, now), 'right-lost')
 })
+
+t.test('an edit that names an older revision is refused', async t => {
+  const world = worldOfUsers()
+  const { revision: ifRevision } = runForWebhook(world, ANN, create())
+  const edit = (description: string) => ({ ...update(1, { description }), ifRevision }) as Command
+  t.equal(runForWebhook(world, ANN, edit('first')).description, 'first')
+  t.has(asUser(world, ANN, edit('second')), { refusal: { code: 'revision-mismatch' } })
+})
+
+t.test('the webhooks of a user are deleted with her, and the warning names them', async t => {
+  const world = worldOfUsers()
+  runForWebhook(world, ANN, create())
+  runForWebhook(world, ROOT, create())
+  const outcome = asUser(world, ROOT, { type: 'user.delete', id: ANN, ifRevision: null })
+  t.has(outcome, { warnings: [{ code: 'webhooks-deleted', count: 1, urls: URL }] })
+  t.equal(world.rows.webhooks.webhook(1), null)
+  t.equal(world.rows.webhooks.webhook(2)?.userId, ROOT)
+})

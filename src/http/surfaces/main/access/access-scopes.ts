@@ -94,9 +94,13 @@ export function namedScope(
 }
 
 /** @throws ApiError 404 */
-export function requireUser(call: Call, name: string): User {
+export function requireUser(call: Call, name: string, field?: string): User {
   const user = call.view.reads.identities().userNamed(name)
-  if (user === null) throw new ApiError(404, 'user-not-found', `User ${quoted(name)} not found.`)
+  if (user === null)
+    throw new ApiError(404, 'user-not-found', `User ${quoted(name)} not found.`, {
+      username: name,
+      ...(field && { field }),
+    })
   return user
 }
 

@@ -146,7 +146,7 @@ function target(call: Call) {
 }
 
 function fieldsOf(call: Call, { name, description, users, groups }: Static<typeof TeamPatch>) {
-  const userIds = users?.map(username => requireUser(call, username).id)
+  const userIds = users?.map(username => requireUser(call, username, 'users').id)
   return omitUndefined({ name, description, userIds, groups })
 }
 

@@ -123,6 +123,7 @@ const revokeToken = defineRoute({
   id: 'revokeToken',
   summary: 'Revoke a token',
   description: "Your own; admins can revoke anyone's. A narrowed token can revoke only itself.",
+  previewable: true,
   exampleId: 'pt_1',
   answers: { 204: { description: 'Revoked on all nodes.' } },
   handle: async call => ({ status: 204, body: null, headers: await revokeTokenInPath(call) }),

@@ -109,7 +109,20 @@ export const Delivery = view<DeliveryAttempt, Call>('ChangeDelivery', {
   revision: [Type.Integer({ description: 'Of the change.' }), ({ position }) => position.revision],
   n: [Type.Integer(), ({ position }) => position.n],
   ...shared.attemptFields,
+  action: [
+    Type.String({
+      nullable: true,
+      description:
+        'Of the change. null if it is no longer in the history, or you may not read all of that.',
+    }),
+    actionOf,
+  ],
 })
+
+function actionOf({ position }: DeliveryAttempt, { access, view }: Call): string | null {
+  const change = access.visibility === null ? view.reads.webhooks.changeAt(position) : null
+  return change && (shownActions.get(change.action) ?? null)
+}
 
 function vrfOf({ filter }: WebhookWithoutSecret, { view }: Call): string | null {
   const id = filter?.vrfId ?? null

@@ -15,12 +15,13 @@ import { listOf } from '../../../answer/schema-parts.js'
 import { noStoreHeaders } from '../../../answer/send.js'
 import { timestamp } from '../../../answer/timestamps.js'
 import type { Call } from '../../../call.js'
-import { withSignal } from '../../../call-signal.js'
+import { whenClientGone } from '../../../call-signal.js'
 import { submitOrReplay } from '../../../commands/submit.js'
 import {
   newSealedSecret,
   requireAccessForResend,
   requireUrl,
+  revisionCondition,
   sealedAuthorization,
   secretOf,
 } from '../../../commands/webhook-commands.js'
@@ -126,6 +127,7 @@ const updateWebhook = defineRoute({
   description:
     'Omitted fields are unchanged. Once re-enabled, it gets only new changes, unless `resend_missed` is set.',
   permission: 'update',
+  conditional: true,
   body: schemas.WebhookPatch,
   example: { description: 'Tells the network team' },
   answers: { 200: { description: 'The updated webhook.', schema: schemas.Webhook.schema } },
@@ -140,7 +142,13 @@ const updateWebhook = defineRoute({
       const set = omitUndefined({ ...target, description, isActive, filter, authorization })
       if (body.resend_missed) requireAccessForResend(call, current)
       const resend = body.resend_missed ? { resendMissed: true } : {}
-      return { type: 'webhook.update', id: current.id, set, ...resend } as const
+      return {
+        type: 'webhook.update',
+        id: current.id,
+        set,
+        ...resend,
+        ...revisionCondition(call, current),
+      } as const
     }
     const { result, headers } = await submitOrReplay(call, plan, body)
     const { webhook } = expectResult(result, 'webhook')
@@ -175,7 +183,7 @@ const testWebhook = defineRoute({
   id: 'testChangeWebhook',
   summary: 'Send a test change to a webhook and see the response',
   description:
-    'This node immediately sends a signed WatchEvent with the action `test`, even if the webhook is disabled. It is not retried or listed under deliveries.',
+    'This node immediately sends a signed WatchEvent with the action `test`, even if the webhook is disabled. It waits for the receiver for up to `webhooks.timeout`, and is not retried or listed under deliveries.',
   permission: 'update',
   answers: { 200: { description: 'The result.', schema: WebhookTestResult.schema } },
   handle: async call => {
@@ -193,10 +201,7 @@ const testWebhook = defineRoute({
       user: call.caller?.user.username ?? 'system',
       details: 'A test of this webhook',
     }
-    const { testSender } = call.app
-    const result = await withSignal(call, signal =>
-      testSender.webhook({ ...webhook, event }, signal),
-    )
+    const result = await call.app.testSender.webhook({ ...webhook, event }, whenClientGone(call))
     return { status: 200, body: WebhookTestResult.toJson(result) }
   },
 })

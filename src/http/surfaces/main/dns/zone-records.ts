@@ -66,6 +66,7 @@ const createRecord = defineRoute({
   id: 'createRecord',
   summary: 'Add a record to a zone',
   permission: 'update',
+  previewable: true,
   sends: ['ETag'],
   body: NewDnsRecord,
   example: { name: 'www', type: 'CNAME', data: 'web-1' },
@@ -75,6 +76,7 @@ const createRecord = defineRoute({
     if (body.data === undefined && body.strings == null)
       throw invalidValueError('data', '', 'must be given, or for a TXT its strings')
     const terms = { name, recordType, data, ...more, ...(ttl != null && { ttl }) }
+    await warnOfQuotes(call, body)
     const command = { type: 'record.create', zone: call.param('name'), ...terms } as const
     const { result, headers } = await submit(call, command, body)
     return { ...recordAnswer(call, expectResult(result, 'record').record, headers), status: 201 }
@@ -93,11 +95,8 @@ const readRecord = defineRoute({
   tagged: true,
   answers: { 200: { description: 'The record.', schema: DnsRecord.schema } },
   handle: call => {
-    const { reads } = call.view
-    const zone = requireZone(call.access, call.param('name'))
-    const id = requireId('Record', call.param('id'))
-    const [record] = reads.names.recordPage(zone.id, { afterId: id - 1, limit: 1 })
-    if (record?.id !== id) throw new Refused({ code: 'record-not-found', name: zone.name, id })
+    const { zoneName, id, record } = findRecord(call)
+    if (record === null) throw new Refused({ code: 'record-not-found', name: zoneName, id })
     const etag = etagOf(record)
     return isNotModified(call, etag) ? notModified(etag) : recordAnswer(call, record, [])
   },
@@ -112,6 +111,7 @@ const updateRecord = defineRoute({
   description:
     'Omitted fields are unchanged. DNS answers with the old record or the new, never with none.',
   permission: 'update',
+  previewable: true,
   conditional: true,
   body: DnsRecordPatch,
   example: { ttl: 300 },
@@ -119,6 +119,7 @@ const updateRecord = defineRoute({
   handle: async (call, { body }) => {
     const [zone, id] = [call.param('name'), requireId('Record', call.param('id'))]
     const target = { zone, id, ifRevision: ifMatchRevision(call) }
+    await warnOfQuotes(call, body)
     const command = { type: 'record.update', ...target, set: termsOf(body) } as const
     const { result, headers } = await submit(call, command, body)
     return recordAnswer(call, expectResult(result, 'record').record, headers)
@@ -210,6 +211,24 @@ function termsOf({ name, type, data, strings, ttl }: Static<typeof DnsRecordPatc
   if (strings === null && data === undefined)
     throw invalidValueError('data', '', 'must be given where strings is null')
   return omitUndefined({ name, recordType, data, strings: text, ttl })
+}
+
+/** Providers print a TXT value with quotes, but `data` is plain text. */
+async function warnOfQuotes(
+  call: Call,
+  { type, data = '' }: Static<typeof DnsRecordPatch>,
+): Promise<void> {
+  if (!/^".*"$/.test(data)) return
+  if (type === undefined) await call.awaitLinearizableRead()
+  const recordType = type === undefined ? findRecord(call).record?.type : recordTypeOf(type)
+  if (recordType === 'TXT') call.access.warn([{ code: 'txt-keeps-quotes' }])
+}
+
+function findRecord(call: Call): { zoneName: string; id: number; record: RecordRow | null } {
+  const zone = requireZone(call.access, call.param('name'))
+  const id = requireId('Record', call.param('id'))
+  const [record] = call.view.reads.names.recordPage(zone.id, { afterId: id - 1, limit: 1 })
+  return { zoneName: zone.name, id, record: record?.id === id ? record : null }
 }
 
 /** The TTL can change without the revision. */

@@ -81,6 +81,7 @@ const updateZone = defineRoute({
   summary: 'Change a zone',
   description: 'Omitted fields are unchanged. A list replaces the old one.',
   permission: 'update',
+  previewable: true,
   conditional: true,
   body: ZonePatch,
   example: { ttl: 300 },

@@ -124,6 +124,7 @@ const revokeShare = defineRoute({
   summary: 'Revoke a share',
   description: "Your own, by id; admins can revoke anyone's.",
   permission: 'read',
+  previewable: true,
   answers: { 204: { description: 'The link no longer works.' } },
   handle: async call => {
     const id = requirePathId(call, 'Share', call.param('share'))
