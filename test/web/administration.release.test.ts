@@ -10,7 +10,6 @@ import type { Test } from 'tap'
 import { Daemon, freePorts } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { WebhookReceiver } from '../support/webhook-receiver.js'
-import { waitForPreviews } from './wait-for-previews.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 /** Browsers block some ports outside this range. */
@@ -37,13 +36,8 @@ t.test('administration in the web console', { skip: noBrowser }, async t => {
   daemon.start()
   const world = await BrowserFixture.attachTo(t, daemon)
   const { url } = world.daemon
-  const open = async (t: Test, path: string): Promise<Page> => {
-    const page = await world.open(t)
-    await waitForPreviews(page.context())
-    await world.signIn(page.context(), 'admin')
-    await page.goto(`${url}/ui/settings/${path}`)
-    return page
-  }
+  const open = (t: Test, path: string): Promise<Page> =>
+    world.openAs(t, 'admin', `settings/${path}`)
   const addUser = (username: string) =>
     world.post('api/users', {
       username,

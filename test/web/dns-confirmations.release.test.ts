@@ -1,7 +1,6 @@
 // The DNS forms store what the user means, and ask before they take names out of DNS.
 import type { Test } from 'tap'
 import { t } from '../support/tap.js'
-import { waitForPreviews } from './wait-for-previews.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
 const ZONE = 'api/v1/zones/corp.example'
@@ -15,9 +14,7 @@ t.test('the DNS forms', { skip: noBrowser }, async t => {
   await world.post(`${ZONE}/records`, { name: '@', type: 'MX', data: '10 mail' })
   const records = async () => (await world.get(`${ZONE}/records`)) as { type: string }[]
   const open = async (t: Test, button: string) => {
-    const page = await world.openAs(t, 'admin')
-    await waitForPreviews(page.context())
-    await page.goto(`${world.daemon.url}/ui/dns/zones/corp.example`)
+    const page = await world.openAs(t, 'admin', 'dns/zones/corp.example')
     await page.getByRole('button', { name: button, exact: true }).first().click()
     return page
   }

@@ -2,7 +2,6 @@
 import { makeCluster } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from '../system/cluster-of-three.js'
-import { waitForPreviews } from './wait-for-previews.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 t.test('the node that serves the console is removed', { skip: noBrowser }, async t => {
@@ -14,9 +13,7 @@ t.test('the node that serves the console is removed', { skip: noBrowser }, async
   const [first, second] = daemons
   if (!first || !second) throw new Error('there is no node')
   const world = await BrowserFixture.attachTo(t, first)
-  const page = await world.openAs(t, 'admin')
-  await waitForPreviews(page.context())
-  await page.goto(`${first.url}/ui/cluster/1`)
+  const page = await world.openAs(t, 'admin', 'cluster/1')
   await page.getByRole('button', { name: 'Remove node' }).click()
   await page.getByText('This cannot be undone').waitFor()
   const { members } = (await world.get('api/v1/cluster/status')) as { members: object[] }
@@ -26,4 +23,7 @@ t.test('the node that serves the console is removed', { skip: noBrowser }, async
   t.equal(await link.getAttribute('href'), `${second.url}/ui/cluster`)
   t.match(await page.getByRole('main').innerText(), 'Node 1 was removed from the cluster.')
   t.notMatch(await page.locator('body').innerText(), /quorum|missing/i)
+  await page.getByRole('link', { name: 'Networks' }).click()
+  await page.getByRole('alert').getByText('Node 1 was removed').waitFor()
+  t.notMatch(await page.locator('body').innerText(), /quorum|missing/i, 'nor on other pages')
 })

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect } from 'react'
 import { connectionProblem, hasNoMajority } from '../api/call'
 import { queryClient } from '../api/client'
 import { useHasPermission, useSession } from '../api/session'
-import { isNonVoter } from '../cluster/status'
+import { isJoining, isNonVoter } from '../cluster/status'
 import { readStatus, statusKey } from '../cluster/useStatus'
 import { useHasStopped } from '../dhcp/useHasStopped'
 import { t } from '../ui/i18n'
@@ -30,7 +30,15 @@ export function ClusterState(): ReactNode {
   const isLeaderless = data?.leader_id === null || hasStopped
   useEffect(() => void switchReads(isLeaderless), [isLeaderless])
   if (!data) return null
-  const absent = status.data?.members.filter(({ reachable }) => !reachable) ?? []
+  if (status.data?.removed)
+    return (
+      <span className="cluster" role="status">
+        <i className="away" />
+        <span>{t('nodeRemovedShort')}</span>
+      </span>
+    )
+  // A node that has yet to start for the first time is not missing.
+  const absent = status.data?.members.filter(one => !one.reachable && !isJoining(one)) ?? []
   const isVoterAbsent = !absent.every(isNonVoter)
   const isDegraded = status.data?.attention.some(({ code }) =>
     ['link-down', 'slow-disk', 'stuck', 'not-serving'].includes(code),
