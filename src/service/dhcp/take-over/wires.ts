@@ -44,6 +44,11 @@ export async function wiresToTakeOver(
     .filter(network => dhcpOf(network) === null)
     .map(network => ({ network, places: importedPlaces(network) }))
   if (arriving.length === 0) return []
+  const namesPlace = (scope: Network): boolean => Boolean(dhcpOf(scope)?.sharesWireWith?.length)
+  const isAnyWireShared =
+    arriving.some(({ places }) => places.length > 0) ||
+    access.view.reads.plan.scopes().some(namesPlace)
+  if (!isAnyWireShared) return []
   const site = new Site(access, arriving)
   // First each by itself, so that a place which another does not get is not held against it.
   const direct = await site.judge(arriving, [])
