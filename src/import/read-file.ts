@@ -98,19 +98,14 @@ export function readInto(
   )
   if (unsupported !== undefined)
     throw new FileRefused('file-unknown', `This is ${unsupported.name}, whatever its name says.`)
-  // What a corrected row said before is not missed.
-  for (const { sheet, row } of choices.cells) {
-    rows.accounts.settle(sheet, row)
-    rows.mentions.ignoreRow(sheet, row)
-  }
   const workbookKind = workbookKindOf(bytes)
   if (workbookKind !== null) {
     const sheets = readWorkbook(bytes)
     const isIpamExport = sheets.some(sheet => isOwnTable(sheet.rows))
     if (isIpamExport) readOwnTables(sheets, rows)
-    else readTables(sheets, rows)
-    rows.accounts.checkSheets(sheets, false)
-    if (!isIpamExport) rows.mentions.scanSheets(sheets, rows.columns.all)
+    const corrected = isIpamExport ? sheets : readTables(sheets, rows)
+    rows.accounts.checkSheets(corrected, false)
+    if (!isIpamExport) rows.mentions.scanSheets(corrected, rows.columns.all)
     return buildMetadata(isIpamExport ? ownTable.kind : workbookKind, null, rows)
   }
   if (readOwnText(bytes, rows, release)) return buildMetadata(ownTable.kind, 'utf-8', rows)
@@ -249,6 +244,11 @@ function readText(text: string, rows: RowEmitter, cloudFormat?: TextFormat): str
     rows.listing.isPaginated = pagingKey !== null
     const reader = format.kind === cloudFormat?.kind ? cloudFormat : format
     rows.isLeaseFile = LEASE_KINDS.test(format.kind)
+    // The text is searched as it was uploaded, and what a corrected line said before is not missed.
+    for (const { sheet, row } of rows.choices.cells) {
+      rows.accounts.settle(sheet, row)
+      rows.mentions.ignoreRow(sheet, row)
+    }
     reader.read(text, rows)
     rows.accounts.checkText(text, commentsOf(format, text), format.quotable)
     if (format === ownJson) return format.kind
@@ -262,11 +262,11 @@ function readText(text: string, rows: RowEmitter, cloudFormat?: TextFormat): str
   const sheet = readDelimitedText(text)
   const tableFormat = tableFormats.find(({ recognizes }) => recognizes(sheet.rows))
   rows.isLeaseFile = LEASE_KINDS.test(tableFormat?.kind ?? '')
-  if (tableFormat === undefined) readTables([sheet], rows)
-  else tableFormat.read(sheet.rows, rows)
+  tableFormat?.read(sheet.rows, rows)
+  const corrected = tableFormat === undefined ? readTables([sheet], rows) : [sheet]
   for (const { row, text } of sheet.swallowed) rows.unread(row, `inside a quoted cell: ${text}`)
-  rows.accounts.checkSheets([sheet], !isMarkdown)
-  if (!rows.isExact) rows.mentions.scanSheets([sheet], rows.columns.all)
+  rows.accounts.checkSheets(corrected, !isMarkdown)
+  if (!rows.isExact) rows.mentions.scanSheets(corrected, rows.columns.all)
   const isColumnless = () =>
     sheet.rows.filter(({ cells }) => cells.length > 1).length < sheet.rows.length / 4
   if (rows.count === 0 && rows.accounts.unread.count > 0 && !isMarkdown && isColumnless())

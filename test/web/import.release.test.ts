@@ -27,7 +27,7 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
     await page.getByLabel('File', { exact: true }).setInputFiles({
       ...{ name: 'plan.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) },
     })
-    await page.getByRole('heading', { name: /^2 of 4 rows will make changes/ }).waitFor()
+    await page.getByRole('heading', { name: /^2 of 4 entries will make changes/ }).waitFor()
     t.same(await hostnames(), ['alt'])
     await row('10.91.0.9').getByText('hostname is alt here and neu in the file').waitFor()
   })
@@ -37,18 +37,18 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
     await page.getByText('octet 300 is above 255').waitFor()
     await field.fill('10.91.0.30')
     await field.press('Enter')
-    await page.getByRole('heading', { name: /^3 of 4 rows/ }).waitFor()
+    await page.getByRole('heading', { name: /^3 of 4 entries/ }).waitFor()
   })
 
   await t.test('the user can map a column and choose to overwrite', async () => {
     await page.getByLabel('Field for Raum Nr').selectOption('Location')
     await page.getByLabel('Existing entries').selectOption('Overwrite')
-    await page.getByRole('heading', { name: /^4 of 4 rows/ }).waitFor()
+    await page.getByRole('heading', { name: /^4 of 4 entries/ }).waitFor()
     await row('10.91.0.9').locator('del', { hasText: 'alt' }).waitFor()
   })
 
   await t.test('the import is applied and undone', async t => {
-    await page.getByRole('button', { name: 'Import 4 rows' }).click()
+    await page.getByRole('button', { name: 'Import 4 entries' }).click()
     await page.getByRole('heading', { name: '4 changes were made.' }).waitFor()
     t.same(await hostnames(), ['neu', 'web-1', 'web-2', 'web-3'])
     await page.getByRole('button', { name: 'Undo' }).click()
@@ -90,7 +90,7 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
     await phone.getByText('Columns', { exact: true }).tap()
     await phone.getByLabel('Field for Raum Nr').selectOption('Location')
     await phone.getByLabel('Existing entries').selectOption('Overwrite')
-    await phone.getByRole('heading', { name: /^3 of 4 rows/ }).waitFor()
+    await phone.getByRole('heading', { name: /^3 of 4 entries/ }).waitFor()
     t.equal(await phone.evaluate('document.documentElement.scrollWidth > innerWidth'), false)
   })
 
@@ -142,7 +142,7 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
         .getByLabel('File', { exact: true })
         .setInputFiles({ name: 'dhcpd.conf', mimeType: 'text/plain', buffer })
       await restriction.waitFor()
-      await page.getByRole('button', { name: 'Import 4 rows' }).click()
+      await page.getByRole('button', { name: 'Import 4 entries' }).click()
       await page.getByRole('heading', { name: '4 changes were made.' }).waitFor()
       await page.goto(new URL('/ui/dhcp', page.url()).href)
       await page.getByRole('button', { name: 'Review the cutover' }).click()

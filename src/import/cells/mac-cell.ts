@@ -1,6 +1,6 @@
 // MAC addresses as devices, spreadsheets and DHCP servers write them.
 import { parseMac } from '../../ledger/index.js'
-import { clause, type Sentence, uncoded } from '../clauses/clause.js'
+import { clause, type Sentence } from '../clauses/clause.js'
 
 const CANONICAL = /^(?:[0-9a-f]{2}:){5}[0-9a-f]{2}$/
 const NO_MAC = '00:00:00:00:00:00'
@@ -21,7 +21,7 @@ export function readMac(text: string): { readonly mac: string | null; readonly n
   if (/^\d{11}$/.test(digits))
     return {
       mac: null,
-      note: [uncoded(`MAC ${text} has lost a leading zero`), clause('row-left-out')],
+      note: [clause('row-mac-lost-zero', { text }), clause('row-left-out')],
     }
   return {
     mac: null,

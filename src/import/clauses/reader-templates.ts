@@ -39,6 +39,7 @@ export const readerTemplates = {
   'row-ambiguous-date': "'{text}' is ambiguous: say whether the day or the month comes first",
   'row-no-expiry': 'it is imported without an expiry date',
   'row-not-mac': "'{text}' is not a MAC address",
+  'row-mac-lost-zero': 'MAC {text} has lost a leading zero',
   'row-left-out': 'it is left out',
   'row-not-vlan': "VLAN '{text}' is not a number from 1 to {max}",
   'row-not-hostname': "'{text}' is not a valid host name, so it goes into the description",

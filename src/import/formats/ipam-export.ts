@@ -41,7 +41,7 @@ const MERGED_FIELDS: readonly string[] = ['tags', 'custom_fields']
 const BLANK = /^\s*(?:\[\s*\]\s*)?$/
 const NAT_ID = clause('row-nat-id')
 const NOT_SERVED = uncoded(
-  'An import does not switch DHCP on: use ipam dhcp set NETWORK --take-over.',
+  'An import does not switch DHCP on. Take each network over afterwards (ipam dhcp set NETWORK --take-over).',
 )
 
 export function isOwnTable(lines: SheetRows): boolean {

@@ -19,7 +19,7 @@ const NOT_EDITED = clause('row-export-not-edited')
 const EXPORT_AGAIN = clause('row-export-again')
 const NOT_EXPORTED = [clause('row-export-other-entry'), EXPORT_AGAIN]
 const NO_VRF = uncoded(
-  'it has no VRF, and was not exported from the default one; fill in its vrf, or pass --vrf',
+  'it has no VRF, and was not exported from the default one; fill in its vrf, or choose the VRF (--vrf)',
 )
 
 /**

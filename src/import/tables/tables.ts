@@ -4,19 +4,18 @@
 import { inferDayOrder } from '../cells/date-cell.js'
 import { excerptOf } from '../cells/field-limits.js'
 import { isShortAddress } from '../cells/short-address.js'
-import type { CellCorrection } from '../choices.js'
 import { clause, uncoded } from '../clauses/clause.js'
 import { CellAccounts } from '../completeness/unread-cells.js'
 import type { RowEmitter } from '../row-emitter.js'
 import { readAddressLines } from './address-lines.js'
 import { type Column, isAddress } from './column-uses.js'
+import { Corrections } from './corrections.js'
 import { shownCells } from './file-columns.js'
 import type { ColumnMeaning } from './header-words.js'
 import { readNetworkLine } from './network-lines.js'
 import { readAsnLine, readVlanLine, readVrfLine } from './other-lines.js'
 import { rangeReader } from './range-lines.js'
 import { type Sheet, type SheetRow, textOf } from './sheet.js'
-import type { SheetRows } from './sheet-rows.js'
 import { type SheetTable, splitIntoTables } from './sheet-tables.js'
 import { Columns, TableRow } from './table-row.js'
 import { targetMeanings } from './target-columns.js'
@@ -77,11 +76,16 @@ const lineReaders = {
   asn: readAsnLine,
 }
 
-export function readTables(sheets: readonly Sheet[], rows: RowEmitter): void {
+/** @returns the sheets with the user's corrections */
+export function readTables(sheets: readonly Sheet[], rows: RowEmitter): Sheet[] {
+  const corrected: Sheet[] = []
   for (const sheet of sheets) {
     rows.sheet = sheets.length > 1 ? sheet.name : null
     const blocks = splitIntoTables(sheet, rows.choices.columns)
-    const corrections = rows.choices.cells.filter(cell => cell.sheet === rows.sheet)
+    const corrections = new Corrections(
+      rows.choices.cells.filter(cell => cell.sheet === rows.sheet),
+    )
+    corrected.push(corrections.sheetOf(sheet, blocks))
     const unread = blocks.filter(block => !readBlock(block, sheet.name, corrections, rows))
     if (unread.length < blocks.length)
       for (const block of unread)
@@ -95,13 +99,14 @@ export function readTables(sheets: readonly Sheet[], rows: RowEmitter): void {
           : clause('row-sheet-left-out', { name: sheet.name }),
       ])
   }
+  return corrected
 }
 
 /** @returns false if the table lists nothing importable */
 function readBlock(
   block: SheetTable,
   sheetName: string | null,
-  corrections: readonly CellCorrection[],
+  corrections: Corrections,
   rows: RowEmitter,
 ): boolean {
   const { titles, head } = block
@@ -127,7 +132,7 @@ function readBlock(
           columns: guessed.map(({ title }) => excerptOf(title)).join(', '),
         })
   if (head === null || guessed.length > 0) rows.noteOnce(note)
-  const lines = corrections.length === 0 ? block.rows : corrected(block, corrections)
+  const lines = corrections.rowsOf(block)
   rows.cellsOf = row => {
     const source = lines.numbered(row)
     return source === undefined ? null : shownCells(source, fileColumnIndexes)
@@ -206,23 +211,4 @@ function networkViews(columns: readonly Column[]): Columns[] {
           ),
         ),
     )
-}
-
-/** Applies the user's cell corrections. */
-function corrected(
-  { columns, rows }: SheetTable,
-  corrections: readonly CellCorrection[],
-): SheetRows {
-  const byRow = new Map<number, CellCorrection[]>()
-  for (const one of corrections) byRow.set(one.row, [...(byRow.get(one.row) ?? []), one])
-  return rows.map(line => {
-    const rowCorrections = byRow.get(line.row)
-    if (rowCorrections === undefined) return line
-    const cells = [...line.cells]
-    for (const { column, text } of rowCorrections) {
-      const at = columns.findIndex(({ title }) => title === column)
-      if (at >= 0) cells[at] = text
-    }
-    return { ...line, cells: Array.from(cells, cell => cell ?? null) }
-  })
 }

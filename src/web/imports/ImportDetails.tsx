@@ -19,6 +19,7 @@ import {
   results,
   runImportAction,
   saveRefused,
+  useCorrections,
   useIsPlanning,
 } from './imports'
 import { KeptAddresses } from './KeptAddresses'
@@ -102,6 +103,7 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
       <Rows importJob={importJob} result={resultFilter} mayChange={mayChange} />
       <footer className="import-deeds">
         <Actions importJob={importJob} />
+        {mayChange && <CorrectionStatus />}
       </footer>
     </SummaryPage>
   )
@@ -118,16 +120,19 @@ function headlineOf({
   kept_addresses: keptCount,
 }: Import): string {
   const total = results.reduce((sum, result) => sum + (summary[result] ?? 0), 0)
+  // The file's lines are fewer than the entries, which include the networks and VLANs that those lines need.
+  const willChange = (n: number): string =>
+    total === 1 && n === 1 ? t('onlyEntryWillChange') : t('entriesWillChange', { n, all: total })
   switch (state) {
     case 'planned':
       // A pool has a row, but is made with its network.
-      if (kind === 'copy') return t('rowsWillChange', { n: summary.add, all: total })
+      if (kind === 'copy') return willChange(summary.add)
       // A row of a source's run can take several steps.
       if (source && steps > 0) {
         const { add, change, missing = 0, remove = 0 } = summary
-        return t('rowsWillChange', { n: add + change + missing + remove, all: total })
+        return willChange(add + change + missing + remove)
       }
-      if (steps > 0) return t('rowsWillChange', { n: steps - keptCount, all: total })
+      if (steps > 0) return willChange(steps - keptCount)
       return summary.same === total && !summary.unread
         ? t('nothingNew')
         : t('nothingWillChange', { refused: summary.refused, skipped: summary['left-out'] })
@@ -184,13 +189,24 @@ function Progress({ importJob }: { readonly importJob: Import }): ReactNode {
   return <progress aria-label={t('underWay')} max={total} value={completed} />
 }
 
+/** A click on Import that leaves a corrected cell only updates the preview, as the user has not seen its outcome yet. */
+function CorrectionStatus(): ReactNode {
+  const isPlanning = useIsPlanning()
+  const n = useCorrections().length
+  return (
+    <span className="import-status" role="status">
+      {isPlanning ? t('importReplanning') : n > 0 && t('importCorrected', { n })}
+    </span>
+  )
+}
+
 function Actions({ importJob }: { readonly importJob: Import }): ReactNode {
   const { id, kind, source, state, steps, made: changeCount, summary } = importJob
   // True while the preview is being recomputed after an option was changed.
   const isPlanning = useIsPlanning()
   // Each import reservation is a step too. They count as rows only if the import does nothing else.
   const rowCount = steps - importJob.kept_addresses || steps
-  const importLabel = source ? t('sourceApplyRun') : t('importN', { n: rowCount })
+  const importLabel = source ? t('sourceApplyRun') : t('importEntries', { n: rowCount })
   return (
     <>
       {state === 'planned' && steps > 0 && (

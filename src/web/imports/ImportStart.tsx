@@ -9,13 +9,16 @@ import { exactTime, formatRelativeTime, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { ExportLinks } from './ExportLinks'
 import { firstChoices, type Import, isUnderWay, uploadFile } from './imports'
+import { SourceList } from './SourceList'
+import { withoutFlags } from './without-flags'
 
-/** The import start page: a drop zone, past imports, and export links. */
+/** The import start page: a drop zone, the sources, past imports, and export links. */
 export function ImportStart(): ReactNode {
   const imports = useData(['imports'], { path: '/api/v1/imports' })
   return (
     <SummaryPage title={t('importExport')} headline={t('importYourData')}>
       <DropZone />
+      <SourceList />
       {imports !== undefined && imports.length > 0 && (
         <>
           <h2>{t('pastImports')}</h2>
@@ -80,7 +83,7 @@ export function DropZone(): ReactNode {
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
       if (error.field === 'origin') setUnnamedZone(file)
-      else setErrorMessage(error.message)
+      else setErrorMessage(withoutFlags(error.message))
     } finally {
       setUploadingName(undefined)
     }

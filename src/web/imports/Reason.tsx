@@ -5,6 +5,7 @@ import { loadWording } from '../api/refusal'
 import { useSentences } from '../errors/useSentences'
 import { useLanguage } from '../ui/i18n'
 import type { Row } from './imports'
+import { withoutFlags } from './without-flags'
 
 export function Reason({ parts }: { readonly parts: Row['reason_parts'] }): ReactNode {
   const { data: word } = useQuery({ queryKey: ['wording', useLanguage()], queryFn: loadWording })
@@ -15,6 +16,7 @@ export function Reason({ parts }: { readonly parts: Row['reason_parts'] }): Reac
       : (word?.({ code: code ?? '', fields, english: text }) ?? text),
   )
   return clauses
+    .map(withoutFlags)
     .reduce((whole, clause) => `${whole}${/^$|[:：]$/.test(whole) ? ' ' : '; '}${clause}`, '')
     .trim()
 }

@@ -1,16 +1,20 @@
-// The file's rows as a table. Headers show the column mapping, replaced values are struck through, and refused rows can
+// The file's rows as a table. Headers show the column mapping, replaced values are struck through, and every cell can
 // be corrected in place.
 import { type ReactNode, useRef } from 'react'
 import { useLongList } from '../parts/useLongList'
 import { t } from '../ui/i18n'
 import { useScreen } from '../ui/screen'
 import { Unbroken } from '../ui/Unbroken'
+import { cellNotesOf, isColumnOf } from './cell-notes'
+import { EditableCell, moveBetweenCells } from './EditableCell'
 import {
+  type Cell,
   type Column,
   changeChoices,
   type Import,
   type Result,
   type Row,
+  useCorrections,
   useIsPlanning,
   usePendingChoices,
 } from './imports'
@@ -42,13 +46,6 @@ type TargetField = (typeof targetFields)[number]
 const isTargetField = (use: string): use is TargetField =>
   (targetFields as readonly string[]).includes(use)
 
-/** The column to flag in a refused row, by row type. The first one that the file has is used. */
-const errorColumns: { readonly [type: string]: readonly string[] } = {
-  network: ['network', 'address'],
-  number: ['vlan'],
-  range: ['first', 'address'],
-}
-
 type Props = {
   readonly importJob: Import
   /** Shows only rows with this result; null shows all. */
@@ -67,8 +64,11 @@ export function Rows({ importJob, result, mayChange }: Props): ReactNode {
   const rows = pages?.flat()
   const isTable = columns.length > 0
   const isPhone = useScreen('phone')
+  const corrections = useCorrections()
+  const firstWithCells = rows?.find(({ cells }) => cells !== null)
   return (
     <div className="import-rows" aria-busy={useIsPlanning()}>
+      {isTable && mayChange && <p className="quiet small">{t('importCellsHint')}</p>}
       {isPhone && isTable && mayChange && <ColumnMapping columns={columns} />}
       <table className="plain-list">
         <thead>
@@ -91,26 +91,32 @@ export function Rows({ importJob, result, mayChange }: Props): ReactNode {
             )}
           </tr>
         </thead>
-        <tbody>
-          {rows?.map(row => (
-            <tr key={`${row.sheet} ${row.row} ${row.type} ${row.value}`} className={row.result}>
+        <tbody onKeyDown={moveBetweenCells}>
+          {withKeys(rows ?? []).map(([key, row]) => (
+            <tr key={key} className={row.result}>
               <td className="quiet num" data-title={t('line')}>
                 {!isTable && row.sheet !== null && `${row.sheet} `}
                 {row.row > 0 && row.row}
               </td>
               <td>
                 <span className={`result ${row.result}`}>{t(row.result)}</span>
+                {state === 'planned' && needsCheck(row, columns) && (
+                  <>
+                    {' '}
+                    <span className="result change">{t('importCheckCell')}</span>
+                  </>
+                )}
               </td>
               {isTable && row.cells !== null ? (
                 <Cells
                   row={row}
                   cells={row.cells}
                   columns={columns}
-                  onCorrect={
+                  corrections={
                     mayChange &&
-                    ((column, text) =>
-                      changeChoices({ cells: [{ sheet: row.sheet, row: row.row, column, text }] }))
+                    corrections.filter(one => one.sheet === row.sheet && one.row === row.row)
                   }
+                  isFirst={row === firstWithCells}
                 />
               ) : (
                 <PlainCells row={row} span={Math.max(1, columns.length - 1)} />
@@ -123,6 +129,23 @@ export function Rows({ importJob, result, mayChange }: Props): ReactNode {
     </div>
   )
 }
+
+/** A key outlasts a correction, so that the next cell keeps the focus and its text when the new preview arrives. */
+function withKeys(rows: readonly Row[]): [string, Row][] {
+  const counts = new Map<string, number>()
+  return rows.map(row => {
+    const line = `${row.sheet} ${row.row} ${row.cells === null}`
+    const count = (counts.get(line) ?? 0) + 1
+    counts.set(line, count)
+    return [`${line} ${count}`, row]
+  })
+}
+
+/** Whether a row that is not refused has a faulty cell all the same. */
+const needsCheck = (row: Row, columns: readonly Column[]): boolean =>
+  row.result !== 'refused' &&
+  row.cells !== null &&
+  cellNotesOf(row, columns).some(({ isFaulty }) => isFaulty)
 
 /** Phones show no table header, so the column mapping goes above the rows. */
 function ColumnMapping({ columns }: Pick<Import, 'columns'>): ReactNode {
@@ -178,49 +201,58 @@ type CellsProps = {
   readonly row: Row
   readonly cells: readonly string[]
   readonly columns: readonly Column[]
-  /** false if the user may not correct cells. */
-  readonly onCorrect: false | ((column: string, text: string) => void)
+  /** Those of this row; false if the user may not correct cells. */
+  readonly corrections: false | readonly Cell[]
+  readonly isFirst: boolean
 }
 
-function Cells({ row, cells, columns, onCorrect }: CellsProps): ReactNode {
-  const faultyField =
-    row.result !== 'refused'
-      ? undefined
-      : (errorColumns[row.type] ?? ['address']).find(use =>
-          columns.some(candidate => candidate.use === use),
-        )
-  const changeOf = ({ title, use }: Column) =>
-    row.changes.find(({ field }) => field === use || (use === 'field' && field === title))
-  // Unless the columns show all that the reason says, it goes under the faulty column or else the first mapped one.
-  // An import of an earlier release has all its clauses in one part.
+function Cells({ row, cells, columns, corrections, isFirst }: CellsProps): ReactNode {
+  const notes = cellNotesOf(row, columns)
+  const changeOf = (column: Column) => row.changes.find(({ field }) => isColumnOf(column, field))
+  // The reason is left out if the columns show all that it says. An import of an earlier release has all its clauses in
+  // one part.
   const mayHaveMore = row.reason_parts.length === 1 && row.reason?.includes('; ')
   const isShownInline =
     !mayHaveMore &&
     new Set(columns.flatMap(column => changeOf(column) ?? [])).size === row.reason_parts.length
   return columns.map((column, index) => {
     const { title, use } = column
-    const text = cells[index] ?? ''
+    const correction = (corrections || []).findLast(one => one.column === title)
+    const text = correction?.text ?? cells[index] ?? ''
     const change = changeOf(column)
-    const showsReason =
-      use ===
-      (faultyField ??
-        columns.find(candidate => candidate.use !== null && candidate.use !== 'none')?.use)
+    const { parts = [], isFaulty = false } = notes[index] ?? {}
+    const content = change?.from ? (
+      <>
+        <del>{change.from}</del> <ins>{change.to}</ins>
+      </>
+    ) : change ? (
+      <ins>{text}</ins>
+    ) : (
+      text
+    )
+    const faultClass = row.result === 'refused' ? 'wrong-word' : 'soon-word'
     return (
       <td key={title} data-title={title} className={classOf(use)}>
-        {use === faultyField && faultyField !== undefined && onCorrect ? (
-          <CellEditor title={title} text={text} onCorrect={value => onCorrect(title, value)} />
-        ) : change?.from ? (
-          <>
-            <del>{change.from}</del> <ins>{change.to}</ins>
-          </>
-        ) : change ? (
-          <ins>{text}</ins>
+        {corrections ? (
+          <EditableCell
+            title={title}
+            text={text}
+            isFaulty={isFaulty}
+            isTabStop={isFirst && index === notes.findIndex(note => !note.isFaulty)}
+            onCorrect={corrected =>
+              changeChoices({
+                cells: [{ sheet: row.sheet, row: row.row, column: title, text: corrected }],
+              })
+            }
+          >
+            {content}
+          </EditableCell>
         ) : (
-          text
+          content
         )}
-        {showsReason && row.reason !== null && !isShownInline && (
-          <p className={row.result === 'refused' ? 'wrong-word' : 'quiet small'}>
-            <Reason parts={row.reason_parts} />
+        {parts.length > 0 && (isFaulty || !isShownInline) && (
+          <p className={isFaulty ? faultClass : 'quiet small'}>
+            <Reason parts={parts} />
           </p>
         )}
       </td>
@@ -231,33 +263,6 @@ function Cells({ row, cells, columns, onCorrect }: CellsProps): ReactNode {
 function classOf(use: string | null): string {
   if (use === null || use === 'none') return 'unused'
   return /^(?:address|network|mask|mac|gateway|first|last|clientId)$/.test(use) ? 'mono' : ''
-}
-
-type CellEditorProps = {
-  readonly title: string
-  readonly text: string
-  readonly onCorrect: (text: string) => void
-}
-
-function CellEditor({ title, text, onCorrect }: CellEditorProps): ReactNode {
-  return (
-    <form
-      onSubmit={event => {
-        event.preventDefault()
-        const value = String(new FormData(event.currentTarget).get('text')).trim()
-        if (value !== text) onCorrect(value)
-      }}
-    >
-      <input
-        name="text"
-        aria-label={t('fix', { title })}
-        aria-invalid="true"
-        defaultValue={text}
-        autoComplete="off"
-        spellCheck={false}
-      />
-    </form>
-  )
 }
 
 /** For the rows whose value does not tell what they are. */

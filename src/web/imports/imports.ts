@@ -1,6 +1,6 @@
 // Import types and API calls. The browser keeps the file and uploads it again whenever an option changes.
 
-import { call } from '../api/call'
+import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
 import { grantsAt } from '../api/rights'
 import { hasPermission, knownSession } from '../api/session'
@@ -30,7 +30,7 @@ export type Column = Import['columns'][number]
 export type Row = Answer<'GET', '/api/v1/imports/{id}/rows'>[number]
 
 /** A cell that the user corrected. */
-type Cell = {
+export type Cell = {
   readonly sheet: string | null
   readonly row: number
   readonly column: string
@@ -101,6 +101,13 @@ export async function uploadFile(file: File, choices: Choices = firstChoices()):
 const pendingChoices = makeStore(noChoices)
 export const usePendingChoices = pendingChoices.use
 export const useIsPlanning = (): boolean => pendingChoices.use() !== noChoices
+
+/** The corrected cells, including those that the preview does not have yet. */
+export function useCorrections(): readonly Cell[] {
+  const saved = currentUpload.use()?.choices ?? noChoices
+  return mergeChoices(saved, pendingChoices.use()).cells
+}
+
 let queue: Promise<unknown> = Promise.resolve()
 
 /** Replans the file with a changed option. Calls are queued, as the user may change another before the response. */
@@ -123,8 +130,14 @@ const mergeChoices = (choices: Choices, change: Partial<Choices>): Choices => ({
   ...choices,
   ...change,
   columns: { ...choices.columns, ...change.columns },
-  cells: [...choices.cells, ...(change.cells ?? [])],
+  cells: [
+    ...choices.cells.filter(cell => !change.cells?.some(later => isSameCell(cell, later))),
+    ...(change.cells ?? []),
+  ],
 })
+
+const isSameCell = (one: Cell, other: Cell): boolean =>
+  one.sheet === other.sheet && one.row === other.row && one.column === other.column
 
 export async function runImportAction(id: string, action: 'apply' | 'undo'): Promise<void> {
   const updated = await call({
@@ -137,9 +150,12 @@ export async function runImportAction(id: string, action: 'apply' | 'undo'): Pro
 }
 
 async function deleteImport(id: string): Promise<void> {
-  await call({ method: 'DELETE', path: '/api/v1/imports/{id}', params: { id } }).catch(
-    () => undefined,
-  )
+  try {
+    await call({ method: 'DELETE', path: '/api/v1/imports/{id}', params: { id } })
+  } catch (error) {
+    // The node deletes old previews by itself.
+    if (!(error instanceof Refusal && error.status === 404)) throw error
+  }
 }
 
 /** Downloads the refused rows as CSV, with the reason in the last column, so they can be fixed and reimported. */

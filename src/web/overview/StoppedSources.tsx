@@ -1,22 +1,13 @@
 import type { ReactNode } from 'react'
-import { refreshWhen } from '../api/refresh-rules'
-import type { Answer } from '../api/types'
-import { liveQueryKey, useData } from '../parts/useData'
+import { type Source, useSources } from '../imports/sources'
 import { useTruncated } from '../parts/useTruncated'
 import { exactTime, formatRelativeTime, t } from '../ui/i18n'
 
 const SHOWN_MAX = 6
 
-type Source = Answer<'GET', '/api/v1/sources'>[number]
-
-const sourcesKey = liveQueryKey('sources')
-// A source becomes overdue with time, and the alert that follows is a change.
-refreshWhen(sourcesKey, () => 'soon')
-
 /** The import sources that have had no successful run within their expected interval. */
 export function useStoppedSources(): readonly Source[] {
-  const sources = useData(sourcesKey, { path: '/api/v1/sources' })
-  return sources?.filter(({ overdue }) => overdue) ?? []
+  return useSources()?.filter(({ overdue }) => overdue) ?? []
 }
 
 export function StoppedSources({ sources }: { readonly sources: readonly Source[] }): ReactNode {
