@@ -15,7 +15,7 @@ import { Loading } from '../ui/Loading'
 import type { PageProps } from '../ui/route'
 import { Explain } from './Explain'
 import { NotServed, OutageReason, Probing, Room, Serving, Unsure, usageOf } from './ScopeState'
-import { panelOf, resume, type Scope, useFreshScopes } from './scopes'
+import { panelOf, resume, resumptionOf, type Scope, useFreshScopes } from './scopes'
 import { TakeOverAll } from './TakeOverAll'
 import { countScopes, outagesOf, scopeTroubles } from './troubles'
 import { Why } from './Why'
@@ -72,6 +72,7 @@ function ResumeAll({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode
       <AskFirst
         label={t('dhcpResumeAll', { n })}
         question={t('dhcpAskResumeAll')}
+        preview={() => resumptionOf(null)}
         work={() => resume(null)}
       />
     </div>

@@ -28,10 +28,11 @@ export function DhcpLink({ network }: { readonly network: Network }): ReactNode 
   return (
     <Link to={`networks/${network.id}${withViewParams('?dhcp')}`} className="other-view">
       DHCP {scope?.enabled === false && <span className="quiet">{t('dhcpOff')}</span>}
-      {scope?.enabled && (
+      {scope?.enabled && !scope.served && <b className="wrong-word">{t('dhcpLinkNotServed')}</b>}
+      {scope?.served && (
         <span className={`dhcp-usage ${fillClasses[scope.fill] || 'quiet'}`}>{usageOf(scope)}</span>
       )}
-      {scope?.enabled && scope.fill !== 'ok' && scope.fill_free < scope.free && (
+      {scope?.served && scope.fill !== 'ok' && scope.fill_free < scope.free && (
         <span className="dhcp-usage">
           · <Room scope={scope} />
         </span>
@@ -66,8 +67,10 @@ export function DhcpPanel({ network, ranges, onClose }: Props): ReactNode {
         </ActionIcon>
       </header>
       {scope === null && <p>{t('dhcpIsOff', { cidr: network.cidr })}</p>}
-      {scope === null && mayEdit && <ScopeForm {...form} scope={null} onCancel={onClose} />}
-      {scope && isEditing && <ScopeForm {...form} scope={scope} onCancel={form.onDone} />}
+      {scope === null && mayEdit && !isEditing && (
+        <ScopeForm {...form} scope={null} onCancel={onClose} />
+      )}
+      {isEditing && <ScopeForm {...form} scope={scope ?? null} onCancel={form.onDone} />}
       {scope && rule?.scope && (
         <RuleForm
           network={network}
@@ -86,8 +89,8 @@ export function DhcpPanel({ network, ranges, onClose }: Props): ReactNode {
           <AskFirst
             label={t(scope.enabled ? 'dhcpSwitchOff' : 'dhcpSwitchOn')}
             question={t(scope.enabled ? 'dhcpAskOff' : 'dhcpOtherServer', { cidr: network.cidr })}
-            preview={() => scopeSwitchOf(network, !scope.enabled)}
-            work={() => switchScope(network, !scope.enabled)}
+            preview={() => ({ ...scopeSwitchOf(network, !scope.enabled), ifMatch: scope.revision })}
+            work={() => switchScope(network, scope)}
           />
           <AskFirst
             label={t('delete')}

@@ -9,8 +9,10 @@ import { useMay, useMayChange } from '../api/rights'
 import type { Allocation, Api } from '../api/types'
 import type { Network } from '../networks/tree/tree'
 import { ActionButton } from '../parts/ActionButton'
-import { type FieldReader, Form, LinesField } from '../parts/Form'
+import { EditForm } from '../parts/EditForm'
+import { type FieldReader, LinesField } from '../parts/Form'
 import { useData } from '../parts/useData'
+import type { Edit } from '../parts/useEdit'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
 import { SettingsFacts } from './SettingsFacts'
@@ -29,37 +31,38 @@ export function HostSection({ network, allocation }: Props): ReactNode {
   const isShown = hasAny || (mayEdit && isServed)
   const target = { path: '/api/v1/allocations/{id}/dhcp', params: { id } } as const
   const host = useData(['addresses', network.id, 'dhcp-host', id], target, isShown)
-  // As it was when the form opened, so that saving does not revert what others changed meanwhile.
-  const [edited, setEdited] = useState<Api.DhcpHost | null>(null)
+  const [isEditing, setEditing] = useState(false)
   if (!isShown || !host) return null
 
-  const replace = async (body: Body<'PUT', typeof target.path>): Promise<void> => {
-    await call({ method: 'PUT', ...target, body }, { ifMatch: (edited ?? host).revision })
+  const showSaved = async (): Promise<void> => {
     showNotice(t('dhcpHostSaved', { ip }))
     await refresh(network.id)
-    setEdited(null)
   }
-  const save = (read: FieldReader) =>
-    replace({
-      ...hostSettingsOfForm(read),
-      other_macs: wordsIn(read('other_macs')),
-    })
+  const save = (body: Body<'PATCH', typeof target.path>, { ifMatch }: Edit<Api.DhcpHost>) =>
+    call({ method: 'PATCH', ...target, body }, { ifMatch }).then(showSaved)
+  const clear = () =>
+    call({ method: 'PUT', ...target, body: {} }, { ifMatch: host.revision }).then(showSaved)
+  const stopEditing = (): void => setEditing(false)
   return (
     <section className="dhcp-panel dhcp-host" aria-label={t('dhcpHost')}>
       <h3>{t('dhcpHost')}</h3>
-      {edited && (
-        <Form button={t('save')} onCancel={() => setEdited(null)} send={save}>
-          <LinesField
-            name="other_macs"
-            label={t('dhcpOtherMacs')}
-            description={t('dhcpOtherMacsHint')}
-            defaultValue={edited.other_macs.join('\n')}
-            autoFocus
-          />
-          <HostSettingsFields settings={edited} />
-        </Form>
+      {isEditing && (
+        <EditForm of={host} read={readHost} save={save} onDone={stopEditing} onCancel={stopEditing}>
+          {opened => (
+            <>
+              <LinesField
+                name="other_macs"
+                label={t('dhcpOtherMacs')}
+                description={t('dhcpOtherMacsHint')}
+                defaultValue={opened.other_macs.join('\n')}
+                autoFocus
+              />
+              <HostSettingsFields settings={opened} />
+            </>
+          )}
+        </EditForm>
       )}
-      {!edited && hasAny && (
+      {!isEditing && hasAny && (
         <dl>
           <Fact name={t('dhcpOtherMacs')} isMono>
             {host.other_macs.join('\n')}
@@ -67,14 +70,19 @@ export function HostSection({ network, allocation }: Props): ReactNode {
           <SettingsFacts settings={host} isOfHost />
         </dl>
       )}
-      {!edited && mayEdit && (
+      {!isEditing && mayEdit && (
         <div className="buttons">
-          <Button variant="default" onClick={() => setEdited(host)}>
+          <Button variant="default" onClick={() => setEditing(true)}>
             {t(hasAny ? 'dhcpHostEdit' : 'dhcpHostAdd')}
           </Button>
-          {hasAny && <ActionButton work={() => replace({})}>{t('dhcpHostClear')}</ActionButton>}
+          {hasAny && <ActionButton work={clear}>{t('dhcpHostClear')}</ActionButton>}
         </div>
       )}
     </section>
   )
 }
+
+const readHost = (read: FieldReader) => ({
+  ...hostSettingsOfForm(read),
+  other_macs: wordsIn(read('other_macs')),
+})

@@ -1,7 +1,8 @@
 import { Checkbox } from '@mantine/core'
-import { type ReactNode, useContext, useState } from 'react'
+import { type ReactNode, useContext, useRef, useState } from 'react'
 import { formatSpan, type NamedRange } from '../addresses/ranges/ranges'
 import type { Network } from '../networks/tree/tree'
+import { changedFields } from '../parts/changed-fields'
 import { CheckboxField, Field, type FieldReader, Form } from '../parts/Form'
 import { FieldErrorContext } from '../parts/field-error'
 import { t } from '../ui/i18n'
@@ -9,7 +10,7 @@ import { showNotice } from '../ui/Notice'
 import { MatchFields } from './MatchFields'
 import { NewRangeFields, typedRange, withNewRange } from './NewRange'
 import { atOwnField, ruleOfForm } from './rule-of-form'
-import { type Rule, saveRules } from './rules'
+import { type Rule, type RuleChanges, saveRules } from './rules'
 import { HostSettingsFields } from './SettingsFields'
 import type { Scope } from './scopes'
 import { useLastRangeQuestion } from './useLastRangeQuestion'
@@ -30,9 +31,12 @@ export function RuleForm({ network, ranges, scope, at, onClose }: Props): ReactN
   const before = scope.rules[at] ?? NEW_RULE
   const [denies, setDenies] = useState(before.deny)
   const question = useLastRangeQuestion(scope)
+  const openedRule = useRef<object>(null)
   const save = async (read: FieldReader, form: HTMLFormElement, signal: AbortSignal) => {
     const rule = ruleOfForm(read, new FormData(form), before)
     const { existing, ends } = typedRange(read, ranges)
+    const isUntouched = JSON.stringify(rule) === JSON.stringify(openedRule.current)
+    if (before !== NEW_RULE && isUntouched && !ends && existing.length === 0) return onClose()
     const changesWith = (added: readonly string[]) => {
       const edited = { ...rule, ranges: [...new Set([...rule.ranges, ...existing, ...added])] }
       const rules = [...scope.rules.slice(0, at), edited, ...scope.rules.slice(at + 1)]
@@ -41,9 +45,10 @@ export function RuleForm({ network, ranges, scope, at, onClose }: Props): ReactN
     // A new range has no id yet, and any name will do for the question.
     if (!question.confirms(changesWith(ends ? ['new'] : []))) return
     try {
-      await withNewRange(network, ends, (added, action) =>
-        saveRules(scope, changesWith(added), { signal, action }),
-      )
+      await withNewRange(network, ends, (added, action) => {
+        const changes = changedFields<RuleChanges>({ ranges: scope.ranges }, changesWith(added))
+        return saveRules(scope, changes, { signal, action })
+      })
     } catch (error) {
       throw atOwnField(error, at)
     }
@@ -51,7 +56,14 @@ export function RuleForm({ network, ranges, scope, at, onClose }: Props): ReactN
     onClose()
   }
   return (
-    <Form button={t(question.text ? 'saveAnyway' : 'save')} onCancel={onClose} send={save}>
+    <Form
+      button={t(question.text ? 'saveAnyway' : 'save')}
+      onCancel={onClose}
+      send={save}
+      onOpen={(read, form) => {
+        openedRule.current = ruleOfForm(read, new FormData(form), before)
+      }}
+    >
       <h3>{t(before === NEW_RULE ? 'dhcpAddRule' : 'dhcpEditRule', { name: before.name })}</h3>
       <Field name="name" label={t('name')} defaultValue={before.name} required autoFocus />
       <MatchFields match={before.match} />

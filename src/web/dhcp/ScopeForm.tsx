@@ -1,17 +1,20 @@
 import { Checkbox } from '@mantine/core'
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import { formatSpan, type NamedRange, spanOf } from '../addresses/ranges/ranges'
 import { useMayManageAll } from '../api/rights'
 import type { CustomValues } from '../api/types'
 import { LeftBehind } from '../imports/LeftBehind'
 import type { Network } from '../networks/tree/tree'
 import { useCustomValues } from '../networks/useCustomValues'
+import { changedFields } from '../parts/changed-fields'
 import { CheckboxField, Field, type FieldReader, Form, SelectField } from '../parts/Form'
+import { useEdit } from '../parts/useEdit'
 import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 import { importedRules } from './imported-rules'
 import { NewRangeFields, typedRange, withNewRange } from './NewRange'
 import { leaseTimeChoices, RareFields, UsualFields } from './SettingsFields'
-import { saveScope, useTakeOver } from './scope'
+import { changeScope, createScope, type ScopeBody, useTakeOver } from './scope'
 import type { Scope } from './scopes'
 import { settingsOfForm } from './settings'
 import { TakenWires } from './TakenWires'
@@ -30,8 +33,9 @@ type Props = {
 }
 
 export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }: Props): ReactNode {
-  // Its revision is sent, so that saving does not revert what others changed meanwhile.
   const [scope] = useState(current)
+  const editing = useEdit(current)
+  const openedSettings = useRef<ScopeBody>({})
   const takeOver = useTakeOver(network)
   const offersTakeOver = useMayManageAll(network) && takeOver?.networks.length === 1
   const mayInherit = offersTakeOver && !scope
@@ -58,18 +62,41 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
     // A new range is open to everybody.
     if (!ends && !question.confirms({ ...scope, ranges: chosen })) return
     await withNewRange(network, ends, (added, action) => {
-      const body = bodyOf(read, [...chosen, ...added])
-      return saveScope(
-        network,
-        { ...(scope ? body : withoutEmpty(body)), ping_check: read('ping_check') !== '' },
-        scope,
-        { signal, action },
+      const all = [...chosen, ...added]
+      const settings = settingsOf(read)
+      const takeOver = read('take_over') !== '' && { take_over: true }
+      if (!scope) {
+        const { ping_check: pingCheck = true } = settings
+        const body = {
+          ...withoutEmpty({ ...settings, ranges: all }),
+          ping_check: pingCheck,
+          ...takeOver,
+        }
+        return createScope(network, body, { signal, action })
+      }
+      const hasSameRanges =
+        all.length === scope.ranges.length && all.every(id => scope.ranges.includes(id))
+      const changes = {
+        ...changedFields(openedSettings.current, settings),
+        ...(!hasSameRanges && { ranges: all }),
+        ...takeOver,
+      }
+      return editing.save(changes, (body, { ifMatch }) =>
+        changeScope(network, body, { signal, action, ifMatch }),
       )
     })
     onDone()
   }
   return (
-    <Form button={t(button)} onCancel={onCancel} send={save}>
+    <Form
+      button={t(button)}
+      onCancel={onCancel}
+      send={save}
+      problem={scope && editing.isGone ? t('editedIsGone') : undefined}
+      onOpen={read => {
+        openedSettings.current = settingsOf(read)
+      }}
+    >
       {!scope && <p className="dhcp-warning">{t('dhcpOtherServer')}</p>}
       <fieldset onChange={question.forget}>
         <legend>{t('dhcpLeaseFrom')}</legend>
@@ -91,6 +118,7 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
           />
         )}
         <p className="quiet small">{t(mayInherit ? 'dhcpTakeOverHint' : 'dhcpRangesHint')}</p>
+        <ResizeHint network={network} ranges={ranges} />
         <NewRangeFields />
       </fieldset>
       {offersTakeOver && <LeftBehind entries={takeOver.left_behind} />}
@@ -132,6 +160,21 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
   )
 }
 
+/** A range belongs to its network and not to the scope, so it has a form of its own. */
+function ResizeHint({ network, ranges }: Pick<Props, 'network' | 'ranges'>): ReactNode {
+  if (ranges.length === 0) return null
+  return (
+    <p className="quiet small dhcp-resize">
+      {t('dhcpResizeHint')}
+      {ranges.map(({ record: { id, name }, ...span }) => (
+        <Link key={id} to={`networks/${network.id}?range=${id}`} className="other-view">
+          {name ?? formatSpan(network, span)}
+        </Link>
+      ))}
+    </p>
+  )
+}
+
 /** A take-over fills in from the import what is not given. */
 const withoutEmpty = (body: object): object =>
   Object.fromEntries(Object.entries(body).filter(([, value]) => value && value.length !== 0))
@@ -149,13 +192,12 @@ function importedRuleRanges(values: CustomValues, ranges: readonly NamedRange[])
     .map(({ record }) => record.id)
 }
 
-/** Without the rules, which then stay. */
-function bodyOf(read: FieldReader, ranges: readonly string[]): object {
+/** All but the ranges and the rules. */
+function settingsOf(read: FieldReader): ScopeBody {
   return {
-    ranges,
     shares_wire_with: wordsIn(read('shares_wire_with')),
     ...settingsOfForm(read),
+    ping_check: read('ping_check') !== '',
     ignore_client_id: read('ignore_client_id') !== '',
-    take_over: read('take_over') !== '',
   }
 }

@@ -6,7 +6,7 @@ import { useMayManageAll } from '../api/rights'
 import { useSentences } from '../errors/useSentences'
 import { formatRelativeTime, type TextKey, t } from '../ui/i18n'
 import { leavesOthersOut } from './open-ranges'
-import { resume, type Scope } from './scopes'
+import { resume, resumptionOf, type Scope } from './scopes'
 import type { Outage } from './troubles'
 
 type Props = { readonly scope: Scope }
@@ -99,6 +99,7 @@ export function Unsure({ scope }: Props): ReactNode {
         <AskFirst
           label={t('dhcpResume')}
           question={t('dhcpAskResume', { cidr })}
+          preview={() => resumptionOf(scope)}
           work={() => resume(scope)}
         />
       )}

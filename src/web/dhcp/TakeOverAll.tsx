@@ -75,7 +75,7 @@ async function takeOverEach(
           query: { listed: true },
           body,
         },
-        { signal, action },
+        { signal, action, ifMatch: null },
       )
     } catch (error) {
       // After Cancel, the user may start the old server again.

@@ -66,7 +66,7 @@ export function matchedText(answer: { rules: readonly string[]; rule: string | n
   return names.length === 0 ? '' : t('dhcpMatched', { n: names.length, names: names.join(', ') })
 }
 
-type RuleChanges = Pick<Body<'PATCH', '/api/v1/networks/{id}/dhcp'>, 'rules' | 'ranges'>
+export type RuleChanges = Pick<Body<'PATCH', '/api/v1/networks/{id}/dhcp'>, 'rules' | 'ranges'>
 
 export const rulesChangeOf = (
   id: string,

@@ -84,22 +84,44 @@ export type ScopeBody = Body<'PUT', '/api/v1/networks/{id}/dhcp'>
 const switchedOnText = (isServed: boolean): TextKey =>
   isServed ? 'dhcpIsOn' : 'dhcpOnButNotServed'
 
-/** @param before null switches DHCP on */
-export async function saveScope(
+function replacementOf(
+  { id }: Network,
+  body: ScopeBody,
+): Request<'PUT', '/api/v1/networks/{id}/dhcp'> {
+  // The form has listed what a take-over leaves behind.
+  const query = body.take_over ? { listed: true } : {}
+  return { method: 'PUT', path: '/api/v1/networks/{id}/dhcp', params: { id }, query, body }
+}
+
+/** Switches DHCP on. */
+export async function createScope(
   network: Network,
   body: ScopeBody,
-  before: Scope | null,
   options: CallOptions,
 ): Promise<void> {
-  const query = body.take_over ? { listed: true } : {}
-  const { enabled, served } = await call(
-    { method: 'PUT', path: '/api/v1/networks/{id}/dhcp', params: { id: network.id }, query, body },
-    before ? { ...options, ifMatch: before.revision } : options,
-  )
-  await announce(
-    network,
-    t(before || enabled === false ? 'dhcpSaved' : switchedOnText(served), { cidr: network.cidr }),
-  )
+  const { enabled, served } = await call(replacementOf(network, body), {
+    ...options,
+    ifMatch: null,
+  })
+  const text = enabled === false ? 'dhcpSaved' : switchedOnText(served)
+  await announce(network, t(text, { cidr: network.cidr }))
+}
+
+/** Only a PUT can take over, and it then keeps the settings that are omitted, as a PATCH does. */
+export async function changeScope(
+  network: Network,
+  body: ScopeBody,
+  options: CallOptions & { readonly ifMatch: number | null },
+): Promise<void> {
+  const params = { id: network.id }
+  const { take_over: takesOver, ...changes } = body
+  if (takesOver) await call(replacementOf(network, body), options)
+  else
+    await call(
+      { method: 'PATCH', path: '/api/v1/networks/{id}/dhcp', params, body: changes },
+      options,
+    )
+  await announce(network, t('dhcpSaved', { cidr: network.cidr }))
 }
 
 export const scopeSwitchOf = (
@@ -112,8 +134,12 @@ export const scopeSwitchOf = (
   body: { enabled },
 })
 
-export async function switchScope(network: Network, enabled: boolean): Promise<void> {
-  const { served } = await call(scopeSwitchOf(network, enabled))
+export async function switchScope(
+  network: Network,
+  { enabled: wasEnabled, revision }: Scope,
+): Promise<void> {
+  const enabled = !wasEnabled
+  const { served } = await call(scopeSwitchOf(network, enabled), { ifMatch: revision })
   await announce(network, t(enabled ? switchedOnText(served) : 'dhcpIsOff', { cidr: network.cidr }))
 }
 
@@ -127,7 +153,7 @@ export const scopeDeletionOf = ({
 
 export async function deleteScope(network: Network): Promise<void> {
   await call(scopeDeletionOf(network))
-  await announce(network, t('dhcpIsOff', { cidr: network.cidr }))
+  await announce(network, t('dhcpScopeDeleted', { cidr: network.cidr }))
 }
 
 /** Only the network is read again: the scope follows its revision, and the change feed brings the rest. */

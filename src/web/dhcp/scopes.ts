@@ -11,7 +11,7 @@ import {
   networkIdsOf,
   refreshWhen,
 } from '../api/refresh-rules'
-import type { Query } from '../api/request'
+import type { Query, Request } from '../api/request'
 import type { Api } from '../api/types'
 import { parseBlock } from '../networks/cidr'
 import type { Network } from '../networks/tree/tree'
@@ -91,12 +91,15 @@ export const useIsUnderScope = (network: Network): boolean =>
   useScopes({ covering: network.id })?.some(scope => (depthIn(scope, network) ?? -1) >= 0) ?? false
 
 /** @param scope null for all */
+export const resumptionOf = (scope: Scope | null): Request<'POST', '/api/v1/dhcp/resume'> => ({
+  method: 'POST',
+  path: '/api/v1/dhcp/resume',
+  body: { network_id: scope?.network_id },
+})
+
+/** @param scope null for all */
 export async function resume(scope: Scope | null): Promise<void> {
-  await call({
-    method: 'POST',
-    path: '/api/v1/dhcp/resume',
-    body: { network_id: scope?.network_id },
-  })
+  await call(resumptionOf(scope))
   showNotice(scope ? t('dhcpResumed', { cidr: scope.cidr }) : t('dhcpResumedAll'))
   await Promise.all([
     queryClient.invalidateQueries({ queryKey: scopesKey }),

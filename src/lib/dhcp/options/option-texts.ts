@@ -114,6 +114,7 @@ function wantedText(type: OptionType): string {
 }
 
 const SEARCH = 119
+const UNPRINTABLE = /[\p{C}\p{Zl}\p{Zp}]/u
 
 /** It has a value only if that gives the same bytes again, be they compressed or not. */
 export function shownOption({ code, hex }: RawOption): ShownOption {
@@ -123,7 +124,7 @@ export function shownOption({ code, hex }: RawOption): ShownOption {
     usual &&
     value &&
     value === value.trim() &&
-    !/[\p{C}\p{Zl}\p{Zp}]/u.test(value) &&
+    !UNPRINTABLE.test(value) &&
     (encodeValue(usual.type, value) === hex || (code === SEARCH && isCompressed(hex)))
   return { code, hex, name: usual?.name ?? null, value: isExact ? value : null }
 }
@@ -145,7 +146,20 @@ function wordsIn(part: string, hex: string): readonly (string | number)[] {
 /** As `--option` takes it. */
 export function optionText(option: RawOption): string {
   const { code, hex, name, value } = shownOption(option)
-  return value === null ? `${code}:hex=${hex}` : `${name}=${value}`
+  if (value !== null) return `${name}=${value}`
+  return isPlainText(option) ? `${code}:text=${textOf(hex)}` : `${code}:hex=${hex}`
+}
+
+/** The type is not stored, so bytes count as text if they are printable and their option is not known to be a number or address. */
+function isPlainText({ code, hex }: RawOption): boolean {
+  const text = textOf(hex)
+  return (
+    (usualOption(code)?.type ?? 'bytes') === 'bytes' &&
+    text.length > 1 &&
+    text === text.trim() &&
+    !UNPRINTABLE.test(text) &&
+    hexOf(text) === hex
+  )
 }
 
 /** The seconds of option 58 or 59, if it is set. */

@@ -14,6 +14,7 @@ const resumeDhcp = defineRoute({
   description:
     'For one lease time after a restore or a recovery, new clients get only addresses that were probed. This ends that time for one network, or without network_id for all.',
   permission: 'update',
+  previewable: true,
   scoped: true,
   body: Type.Object({ network_id: Type.Optional(idSchema('net-1')) }, noExtraFields),
   example: {},
