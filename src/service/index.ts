@@ -305,7 +305,7 @@ export {
   type TermGroups,
   tagCountsIn,
 } from './search/candidates.js'
-export { networksForTerms, networksWithWords } from './search/network-texts.js'
+export { labelTextsOf, networksForTerms, networksWithWords } from './search/network-texts.js'
 export {
   matchesRecord,
   matchesTerms,

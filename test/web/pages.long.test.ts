@@ -17,7 +17,7 @@ const paths = [
     'settings/users/1',
     'settings/tokens/new',
   ],
-  ...['settings/tags/new', 'settings/fields/new', 'settings/vrfs/new', 'settings/webhooks/new'],
+  ...['settings/tags/new', 'settings/fields/new', 'vrfs/new', 'settings/webhooks/new'],
   ...['settings/links', 'settings/mail', 'settings/you', 'vlans', 'vlans/new'],
 ]
 

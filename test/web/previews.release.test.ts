@@ -124,7 +124,7 @@ t.test('warnings before a confirmation', { skip: noBrowser }, async t => {
   await t.test('a refusal is shown at once, and does not outlast its cause', async t => {
     const vrf = await world.post('api/v1/vrfs', { name: 'lab' })
     const network = await world.post('api/v1/networks', { cidr: '10.2.0.0/24', vrf: 'lab' })
-    await visit(`settings/vrfs/${vrf.id}`)
+    await visit(`vrfs/${vrf.id}`)
     await button(page, 'Delete').click()
     await page.locator('form.final .wrong-word').waitFor()
     await world.delete(`api/v1/networks/${network.id}`)

@@ -176,7 +176,7 @@ t.test('VLANs, webhooks, history and questions', { skip: noBrowser }, async t =>
     })
     for (const [path, buttons, sentence] of [
       [`settings/tags/${tag.id}`, ['Delete'], 'Networks and addresses keep the tag.'],
-      ['settings/vrfs/vrf-2', ['Delete'], 'The VRF lab is deleted'],
+      ['vrfs/vrf-2', ['Delete'], 'The VRF lab is deleted'],
       [`settings/links/${link.share_id}`, ['Revoke'], 'The link stops working'],
       ['places/US', ['Edit', 'Delete'], 'stay, without a country'],
       ['pools/number/campus', ['Edit', 'Delete pool'], 'The one number taken from campus'],

@@ -7,7 +7,7 @@ t.test('a VRF gets typed values and values of pools', { skip: noBrowser }, async
   const range = { format_type: 0, admin_value: '65000', range_start: 1, range_end: 99 }
   for (const kind of ['rd', 'rt'])
     await world.post('api/v1/number-pools', { name: `${kind}s`, kind, ...range })
-  const page = await world.openAs(t, 'admin', 'settings/vrfs/new')
+  const page = await world.openAs(t, 'admin', 'vrfs/new')
   const field = (label: string) => page.getByLabel(label, { exact: true })
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click()
   const cell = (name: string) => page.getByRole('cell', { name, exact: true }).waitFor()

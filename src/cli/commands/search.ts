@@ -1,4 +1,4 @@
-// ipam search: finds addresses, ranges, VLANs, networks and DNS data, as the console's search does.
+// ipam search: finds addresses, ranges, VLANs, networks, VRFs, AS numbers, route targets and DNS data, as the console's search does.
 
 import { Command } from 'commander'
 import type { Api } from '../../client/index.js'
@@ -8,16 +8,20 @@ import { localTime } from '../output/times.js'
 
 /** The server's maximum number of results. */
 const LIMIT = 100
-const KINDS = 'address,range,vlan,network,zone,record,former'
+const KINDS = 'address,range,vlan,network,zone,record,former,vrf,number'
 
 /** In a narrow terminal, `text` columns are truncated first and `optional` ones are dropped. */
 const columns: readonly Column<Api.SearchResult>[] = [
   { title: 'FOUND', value: foundText },
-  { title: 'STATE', value: row => (row.ip ? (row.taken?.state ?? 'free') : row.kind) },
+  {
+    title: 'STATE',
+    value: row => (row.ip ? (row.taken?.state ?? row.unusable ?? 'free') : row.kind),
+  },
   { title: 'VRF', value: row => row.vrf, optional: true },
   {
     title: 'HOSTNAME',
-    value: row => (row.taken ?? row.former)?.hostname ?? (row.range ?? row.vlan)?.name,
+    value: row =>
+      (row.taken ?? row.former)?.hostname ?? (row.range ?? row.vlan ?? row.number)?.name,
     text: true,
   },
   {
@@ -42,10 +46,14 @@ function foundText({
   zone,
   record,
   former,
+  number,
+  vrf_details: vrf,
 }: Api.SearchResult): string | null {
   if (zone !== undefined) return record?.name ?? zone
   if (former !== undefined) return former.ip
   if (vlan !== undefined) return `${vlan.pool}/${vlan.number}`
+  if (number !== undefined) return `${number.pool}/${number.value}`
+  if (vrf !== undefined) return vrf.name
   return ip ?? (range === undefined ? cidr : `${range.first}-${range.last}`)
 }
 

@@ -1693,6 +1693,14 @@ export type FollowingZones = {
   readonly obstacle: 'not-permitted' | 'other-networks' | 'taken' | 'limit' | null
 }
 
+export type FoundNumber = {
+  readonly id: string
+  readonly pool: string
+  readonly kind: string
+  readonly value: string
+  readonly name: string | null
+}
+
 export type FoundPrefix = {
   readonly cidr: string
   readonly first_used: string | null
@@ -3958,6 +3966,8 @@ export type SearchResult = {
     | 'former'
     | 'site'
     | 'prefix'
+    | 'vrf'
+    | 'number'
   readonly network_id: string | null
   readonly cidr: string | null
   readonly vrf: string | null
@@ -3969,9 +3979,12 @@ export type SearchResult = {
   readonly prefix?: FoundPrefix | undefined
   readonly ip?: string | undefined
   readonly taken?: TakenAddress | null | undefined
+  readonly unusable?: 'network' | 'broadcast' | undefined
   readonly reservation?: Reservation | undefined
   readonly range?: Range | undefined
   readonly vlan?: FoundVlan | undefined
+  readonly number?: FoundNumber | undefined
+  readonly vrf_details?: Vrf | undefined
   readonly zone?: string | undefined
   readonly record?: DnsRecord | undefined
   readonly former?: HostPeriod | undefined

@@ -108,18 +108,23 @@ function* partsOf(network: Network, reads: Reads): Generator<string | null | und
   const { label, texts, vlanId } = searchableNetwork(network)
   yield* [label, ...texts, reads.vrf(network.vrfId)?.name]
   if (typeof vlanId === 'number') yield* [`vlan ${vlanId}`, reads.plan.vlanOf(network)?.claim.name]
-  for (const key of labelKeys) {
-    const value = reads.plan.labelOf(network.id, key)
-    if (value === null) continue
-    const tag = `${key}=${value}`
-    const slug = labelSlugOf(value)
-    yield* [tag, slug === value ? null : `${key}=${slug}`]
-    yield reads.catalogue().tagNamed(tag)?.details?.title
-  }
+  yield* labelTextsOf(network, reads)
   for (const range of reads.plan.rangesOf(network.id)) {
     const { label, texts } = searchableRange(range)
     yield* [label, ...texts]
   }
+}
+
+/** The network's own and inherited labels, each as a tag, with its slug, and by its title. */
+export function labelTextsOf({ id }: Network, reads: Reads): string[] {
+  return labelKeys.flatMap(key => {
+    const value = reads.plan.labelOf(id, key)
+    if (value === null) return []
+    const tag = `${key}=${value}`
+    const slug = labelSlugOf(value)
+    const title = reads.catalogue().tagNamed(tag)?.details?.title
+    return [tag, ...(slug === value ? [] : [`${key}=${slug}`]), ...(title ? [title] : [])]
+  })
 }
 
 function matchesOnlyAsText(word: SearchWord): boolean {

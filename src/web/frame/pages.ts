@@ -54,6 +54,11 @@ const groups: readonly Group[] = [
         Page: lazyPage(async () => (await import('../vlans/VlansPage')).VlansPage),
       },
       {
+        to: 'vrfs',
+        name: 'vrfs',
+        Page: lazyPage(async () => (await import('../vrfs/VrfsPage')).VrfsPage),
+      },
+      {
         to: 'sites',
         name: 'sites',
         Page: lazyPage(async () => (await import('../sites/SitesPage')).SitesPage),

@@ -121,7 +121,7 @@ function VrfLinks({ claim }: { readonly claim: Claim }): ReactNode {
   return claim.vrfs?.map(({ id, name }, index) => (
     <Fragment key={id}>
       {index > 0 && ', '}
-      {mayOpen ? <Link to={`settings/vrfs/${id}`}>{name}</Link> : name}
+      {mayOpen ? <Link to={`vrfs/${id}`}>{name}</Link> : name}
     </Fragment>
   ))
 }

@@ -1,8 +1,16 @@
 // The global search box, available on every page and usable by keyboard alone.
+import { ActionIcon } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
-import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useRef, useState } from 'react'
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  useCallback,
+  useEffect,
+  useEffectEvent,
+  useRef,
+  useState,
+} from 'react'
 import { indexing } from '../api/call'
-import { queryClient } from '../api/client'
 import { NewNetworkForm } from '../networks/NewNetworkForm'
 import { useDebounced } from '../parts/useDebounced'
 import { FormPopover } from '../ui/FormPopover'
@@ -33,6 +41,8 @@ export function Search(): ReactNode {
   const isPhone = useScreen('phone')
   const [text, setText] = useState('')
   const [activeIndex, setActiveIndex] = useState(0)
+  // Typing on or closing the search withdraws an Enter that waits for its results.
+  const [isEnterWaiting, setEnterWaiting] = useState(false)
   const debouncedText = useDebounced(text.trim(), DEBOUNCE_MS)
   // Whether the node is still building its search index.
   const isIndexing = indexing.use()
@@ -42,6 +52,7 @@ export function Search(): ReactNode {
   const {
     data: found = nothingFound,
     isFetching,
+    isPlaceholderData,
     error,
   } = useQuery({
     ...searchQuery(debouncedText, showsAll),
@@ -73,19 +84,27 @@ export function Search(): ReactNode {
     if (!result.creates) navigate(result.to)
   }
   const closeForm = (): void => setNewPrefix(undefined)
-  /** Opens a result for the current text, waiting for the response if necessary. */
-  const openActiveResult = async (): Promise<void> => {
-    const areResultsCurrent = debouncedText === text.trim() && results.length > 0
-    const current = areResultsCurrent
-      ? found
-      : await queryClient.fetchQuery(searchQuery(text.trim())).catch(() => nothingFound)
-    choose(current.results[areResultsCurrent ? activeIndex : 0])
+  // Until the answer to the typed text arrives, the list still has the results of the text before.
+  const areResultsCurrent =
+    debouncedText === text.trim() && !isPlaceholderData && (results.length > 0 || !isFetching)
+  const openActiveResult = useEffectEvent(() => choose(results[activeIndex]))
+  useEffect(() => {
+    if (!isEnterWaiting || !areResultsCurrent) return
+    setEnterWaiting(false)
+    openActiveResult()
+  }, [isEnterWaiting, areResultsCurrent])
+  const onEnter = (): void => {
+    if (areResultsCurrent) choose(results[activeIndex])
+    else {
+      setActiveIndex(0)
+      setEnterWaiting(true)
+    }
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing) return
     if (event.key === 'ArrowDown') setActiveIndex(Math.min(results.length - 1, activeIndex + 1))
     else if (event.key === 'ArrowUp') setActiveIndex(Math.max(0, activeIndex - 1))
-    else if (event.key === 'Enter') void openActiveResult()
+    else if (event.key === 'Enter') onEnter()
     else return
     event.preventDefault()
   }
@@ -110,8 +129,14 @@ export function Search(): ReactNode {
           />
         </FormPopover>
       )}
-      <dialog ref={dialog} className="search" aria-label={t('search')}>
-        <label>
+      <dialog
+        ref={dialog}
+        className="search"
+        aria-label={t('search')}
+        closedby="any"
+        onClose={() => setEnterWaiting(false)}
+      >
+        <div className="search-head">
           <Icon name="search" size={18} />
           <input
             ref={input}
@@ -127,10 +152,14 @@ export function Search(): ReactNode {
             onChange={event => {
               setText(event.currentTarget.value)
               setActiveIndex(0)
+              setEnterWaiting(false)
             }}
             onKeyDown={onKeyDown}
           />
-        </label>
+          <ActionIcon aria-label={t('close')} onClick={close}>
+            <Icon name="cross" />
+          </ActionIcon>
+        </div>
         <Results
           results={results}
           activeIndex={activeIndex}

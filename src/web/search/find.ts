@@ -1,4 +1,4 @@
-// Builds the search results: sites, addresses, ranges, VLANs, networks, free prefixes, DNS data, and shortcuts to allocate the next free address.
+// Builds the search results: sites, addresses, ranges, VLANs, VRFs, numbers, networks, free prefixes, DNS data, and shortcuts to allocate the next free address.
 
 import type { AddressState } from '../addresses/taken'
 import { call, callPage, Refusal, type Total } from '../api/call'
@@ -23,6 +23,8 @@ export type Result = {
     | 'holders'
     | 'foundRanges'
     | 'vlansTab'
+    | 'vrfs'
+    | 'foundNumbers'
     | 'networks'
     | 'dnsZones'
     | 'dnsRecords'
@@ -47,7 +49,7 @@ export type Found = Total & {
 }
 export const nothingFound: Found = { results: [], shown: 0, total: 0, isTotalMinimum: false }
 
-const KINDS = 'address,range,vlan,network,zone,record,former,site,prefix'
+const KINDS = 'address,range,vlan,network,zone,record,former,site,prefix,vrf,number'
 const FIRST_LIMIT = 16
 const PAGE_LIMIT = 100
 /** Even "show all" ends here, as nobody reads more. */
@@ -142,6 +144,8 @@ function resultsOf(found: readonly SearchHit[], networksMax: number): readonly R
     ...ofKind('address').map(addressResult),
     ...ofKind('range').map(rangeResult),
     ...ofKind('vlan').map(vlanResult),
+    ...ofKind('vrf').map(vrfResult),
+    ...ofKind('number').map(numberResult),
     ...networks.slice(0, networksMax).map(network => networkResult(network, 'networks')),
     ...ofKind('prefix').map(prefixResult),
     ...networks
@@ -195,8 +199,13 @@ function prefixResult(found: SearchHit): Result {
 }
 
 function addressResult(found: SearchHit): Result {
-  const { network_id, vrf, ip = '', taken } = found
-  const stateName = { gateway: t('gateway'), reserved: t('reserved') }
+  const { network_id, vrf, ip = '', taken, unusable } = found
+  const stateName = {
+    gateway: t('gateway'),
+    reserved: t('reserved'),
+    network: t('foundNetworkAddress'),
+    broadcast: t('foundBroadcastAddress'),
+  }
   return {
     key: `${network_id ?? vrf} ${ip}`,
     group: 'addresses',
@@ -204,10 +213,14 @@ function addressResult(found: SearchHit): Result {
     // outside every network has no such page, but is in the table.
     to: network_id === null ? `addresses?q=${ip}` : `networks/${network_id}?a=${ip}`,
     address: ip,
-    name: taken?.hostname ?? taken?.description ?? Reflect.get(stateName, taken?.state ?? '') ?? '',
+    name:
+      taken?.hostname ??
+      taken?.description ??
+      Reflect.get(stateName, taken?.state ?? unusable ?? '') ??
+      '',
     details: placeText(found),
     site: found.site?.name,
-    state: taken?.state ?? 'free',
+    state: unusable ? undefined : (taken?.state ?? 'free'),
   }
 }
 
@@ -236,6 +249,36 @@ function vlanResult({ vlan, description, site }: SearchHit): Result {
   }
 }
 
+function vrfResult({ vrf_details: vrf, description }: SearchHit): Result {
+  const targets = new Set([...(vrf?.import_targets ?? []), ...(vrf?.export_targets ?? [])])
+  return {
+    key: `${vrf?.id}`,
+    group: 'vrfs',
+    to: `vrfs/${vrf?.id}`,
+    address: '',
+    name: vrf?.name ?? '',
+    details: [
+      description,
+      vrf?.rd && `RD ${vrf.rd}`,
+      targets.size > 0 && `RT ${[...targets].join(', ')}`,
+    ]
+      .filter(Boolean)
+      .join(' · '),
+  }
+}
+
+function numberResult({ number, description }: SearchHit): Result {
+  const { id = '', kind = '', value, name, pool = '' } = number ?? {}
+  return {
+    key: id,
+    group: 'foundNumbers',
+    to: `pools/number/${encodeURIComponent(pool)}`,
+    address: `${kind === 'asn' ? 'AS' : kind.toUpperCase()} ${value}`,
+    name: name ?? description ?? '',
+    details: pool,
+  }
+}
+
 function dnsResult({ zone = '', record }: SearchHit): Result {
   const filter = record ? `?${new URLSearchParams({ q: record.name })}` : ''
   return {
@@ -248,16 +291,14 @@ function dnsResult({ zone = '', record }: SearchHit): Result {
   }
 }
 
-function formerResult({ network_id, vrf, former, site }: SearchHit): Result {
+/** Opens the address's history, because its network's page shows only what has the address now. */
+function formerResult({ vrf, former, site }: SearchHit): Result {
   const { ip = '', hostname, mac_address, since, until, allocation_id } = former ?? {}
   const times = [since, until].map(time => (time ? formatTimeOrDay(time) : '…'))
   return {
     key: `former ${vrf} ${allocation_id}`,
     group: 'foundFormer',
-    to:
-      network_id === null
-        ? `history?${new URLSearchParams({ network: `${ip}/${ip.includes(':') ? 128 : 32}`, ...(vrf && { vrf }) })}`
-        : `networks/${network_id}?a=${ip}`,
+    to: `history?${new URLSearchParams({ network: `${ip}/${ip.includes(':') ? 128 : 32}`, ...(vrf && { vrf }) })}`,
     address: ip,
     name: hostname ?? mac_address ?? '',
     site: site?.name,

@@ -1,4 +1,4 @@
-// Settings for users, teams, grants, API tokens, tags, custom fields, VRFs, webhooks, public links and mail. Each has its own URL.
+// Settings for users, teams, grants, API tokens, tags, custom fields, webhooks, public links and mail. Each has its own URL.
 import './settings.css'
 import type { ComponentType, ReactNode } from 'react'
 import { may } from '../api/rights'
@@ -18,7 +18,6 @@ import { Tags } from './Tags'
 import { Teams } from './Teams'
 import { Tokens } from './Tokens'
 import { Users } from './Users'
-import { Vrfs } from './Vrfs'
 import { Webhooks } from './Webhooks'
 
 export type SectionProps = {
@@ -47,7 +46,6 @@ const allSections: readonly Section[] = [
   { to: 'tokens', name: 'tokens', Section: Tokens },
   { to: 'tags', name: 'tagsTitle', Section: Tags, isFor: having('read') },
   { to: 'fields', name: 'fields', Section: Fields, isFor: having('read') },
-  { to: 'vrfs', name: 'vrfs', Section: Vrfs, isFor: having('read') },
   {
     to: 'webhooks',
     name: 'webhooks',

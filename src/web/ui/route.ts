@@ -15,9 +15,14 @@ export type PageProps = {
 }
 
 const base = new URL(document.baseURI).pathname
+/** Where the VRFs were up to release 1.6. Bookmarks still lead there. */
+const FORMER_VRFS_PATH = /^settings\/(?=vrfs(?:\/|$))/
+
 function readLocation(): Place {
-  const { pathname, search } = location
-  return { path: pathname.slice(base.length), query: new URLSearchParams(search) }
+  const path = location.pathname.slice(base.length).replace(FORMER_VRFS_PATH, '')
+  if (location.pathname === `${base}settings/${path}`)
+    history.replaceState(null, '', base + path + location.search)
+  return { path, query: new URLSearchParams(location.search) }
 }
 
 const place = makeStore(readLocation())

@@ -25,7 +25,7 @@ export const CONSOLE_PAGES = [
   'settings/teams',
   'settings/grants',
   'settings/tags',
-  'settings/vrfs',
+  'vrfs',
 ].map(page => `/ui/${page}`)
 
 const OPENING_BYTES_MAX = 500_000

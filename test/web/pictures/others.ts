@@ -108,7 +108,7 @@ const screenshotsFor = ({
   },
   { name: 'tag', path: 'settings/tags/1' },
   { name: 'field', path: 'settings/fields/2' },
-  { name: 'vrfs', path: 'settings/vrfs' },
+  { name: 'vrfs', path: 'vrfs' },
   { name: 'webhook', path: `settings/webhooks/${webhook}` },
   { name: 'webhook-new', path: 'settings/webhooks/new' },
   { name: 'links', path: 'settings/links' },

@@ -9,6 +9,8 @@ import {
   DEFAULT_VRF_ID,
   formatAddress,
   fqdnOf,
+  type Network,
+  usableRange,
 } from '../../../../ledger/index.js'
 import { anyValuePattern } from '../../../../lib/index.js'
 import {
@@ -109,7 +111,10 @@ async function exactMatches(call: Call, address: Address): Promise<Map<number, R
   await visitInSlices(call.access, reads.vrfs(), vrf => {
     const use = reads.plan.useOf(vrf.id, address)
     if (use.network === null && use.occupant === null) return
-    const occupant = use.occupant === null ? { taken: null } : occupantFields(use.occupant, reads)
+    const occupant =
+      use.occupant === null
+        ? { taken: null, ...unusableField(use.network, address) }
+        : occupantFields(use.occupant, reads)
     const ip = formatAddress(address.family, address.value)
     found.set(vrf.id, () =>
       writeResult({
@@ -122,6 +127,13 @@ async function exactMatches(call: Call, address: Address): Promise<Map<number, R
     )
   })
   return found
+}
+
+function unusableField(network: Network | null, { value }: Address) {
+  if (network === null || network.isOutside) return {}
+  const { first, last } = usableRange(network)
+  if (value < first) return { unusable: 'network' }
+  return value > last ? { unusable: 'broadcast' } : {}
 }
 
 /** Queries the search index. The default VRF's occupants come first. */

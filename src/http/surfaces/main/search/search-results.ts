@@ -13,6 +13,7 @@ import { Reservation } from '../addresses/reservation-view.js'
 import { presentTakenWithSource, TakenAddress } from '../addresses/taken-address.js'
 import { DnsRecord } from '../dns/zone-views.js'
 import { HostPeriod } from '../history/host-history.js'
+import { Vrf as VrfView } from '../networks/vrf-schemas.js'
 import { siteOf } from '../sites/sites.js'
 
 export const resultKinds = [
@@ -25,6 +26,8 @@ export const resultKinds = [
   'former',
   'site',
   'prefix',
+  'vrf',
+  'number',
 ] as const
 
 const textOrNull = (description: string) =>
@@ -33,6 +36,17 @@ const textOrNull = (description: string) =>
 const FoundVlan = Type.Object(
   { id: idSchema('num-4'), pool: Type.String(), number: Type.Integer(), name: stringOrNull },
   { title: 'FoundVlan', ...noExtraFields },
+)
+
+const FoundNumber = Type.Object(
+  {
+    id: idSchema('num-4'),
+    pool: Type.String(),
+    kind: Type.String({ description: "The pool's kind: asn, rt or rd." }),
+    value: Type.String({ examples: ['65000:100'] }),
+    name: stringOrNull,
+  },
+  { title: 'FoundNumber', ...noExtraFields },
 )
 
 const FoundSite = Type.Object(
@@ -56,11 +70,11 @@ export const SearchResult = Type.Object(
   withExactSchemas({
     kind: Type.String({ enum: [...resultKinds] }),
     network_id: textOrNull(
-      'null for a VLAN, zone, record or site, and for a reservation, prefix or former address outside every network.',
+      'null for a VLAN, number, VRF, zone, record or site, and for a reservation, prefix or former address outside every network.',
     ),
     cidr: textOrNull("The network's CIDR; null outside every network."),
-    vrf: textOrNull('Name of its address space; null for a VLAN, zone, record or site.'),
-    description: textOrNull("The network's description, or the VLAN's or site's."),
+    vrf: textOrNull('Name of its address space; null for a VLAN, number, zone, record or site.'),
+    description: textOrNull("The network's description, or that of the VLAN, number, VRF or site."),
     location: textOrNull("The network's location."),
     free: Type.Optional(largeCount('Free addresses; networks only.')),
     for_hosts: Type.Optional(
@@ -72,11 +86,22 @@ export const SearchResult = Type.Object(
     prefix: Type.Optional(FoundPrefix),
     ip: Type.Optional(Type.String({ description: 'For addresses only, used or free.' })),
     taken: Type.Optional(
-      Type.Union([TakenAddress, Type.Null()], { description: 'What uses it; null if free.' }),
+      Type.Union([TakenAddress, Type.Null()], {
+        description: 'What uses it; null if nothing does.',
+      }),
+    ),
+    unusable: Type.Optional(
+      Type.String({
+        enum: ['network', 'broadcast'],
+        description:
+          "Present if it is its network's own or broadcast address, which no host can get.",
+      }),
     ),
     reservation: Type.Optional(Reservation.schema),
     range: Type.Optional(Range.schema),
     vlan: Type.Optional(FoundVlan),
+    number: Type.Optional(FoundNumber),
+    vrf_details: Type.Optional(VrfView.schema),
     zone: Type.Optional(Type.String({ description: "The zone's name; for zones and records." })),
     record: Type.Optional(DnsRecord.schema),
     former: Type.Optional(HostPeriod.schema),

@@ -5,9 +5,11 @@ import { matchesTerms, type SearchTerms, searchableNetwork } from '../../../../s
 
 export const searchText = Type.String({ minLength: 1, maxLength: 200 })
 
-export function networkMatcher(terms: SearchTerms): (network: Network, vrf: Vrf) => boolean {
-  return (network, vrf) => {
+type NetworkMatcher = (network: Network, vrf: Vrf, moreTexts?: readonly string[]) => boolean
+
+export function networkMatcher(terms: SearchTerms): NetworkMatcher {
+  return (network, vrf, moreTexts = []) => {
     const vlan = network.subnet?.vlanId ? `vlan ${network.subnet.vlanId}` : ''
-    return matchesTerms(searchableNetwork(network, vrf.name, vlan), terms)
+    return matchesTerms(searchableNetwork(network, vrf.name, vlan, ...moreTexts), terms)
   }
 }

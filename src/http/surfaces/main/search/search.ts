@@ -1,9 +1,10 @@
-// GET /api/v1/search: finds addresses, ranges, VLANs, networks, sites and DNS data by address, part of a name, MAC or CIDR.
+// GET /api/v1/search: finds addresses, ranges, VLANs, networks, sites, VRFs, numbers and DNS data by address, part of a name, MAC or CIDR.
 
 import { Type } from '@sinclair/typebox'
 import type { Network, Range as RangeRow, Vrf } from '../../../../ledger/index.js'
 import {
   allPages,
+  labelTextsOf,
   matchesTerms,
   type NetworkCandidates,
   networksForTerms,
@@ -37,6 +38,7 @@ import {
   siteField,
   writeResult,
 } from './search-results.js'
+import { findNumbers, findVrfs } from './search-routing.js'
 import { findSites } from './search-sites.js'
 import { networkMatcher, searchText } from './search-text.js'
 
@@ -44,8 +46,8 @@ const LIMIT_MAX = 100
 const LIMIT_DEFAULT = 20
 /** The others are found only on request: programs expect a VRF in each result, and these kinds. */
 const KINDS_DEFAULT = 'address,range,network'
-/** Further sites come last, so that a word which many sites share does not crowd out the networks. */
-const LEADING_SITES_MAX = 3
+/** Further sites and VRFs come last, so that a word which many of them share does not crowd out the networks. */
+const LEADING_MAX = 3
 const NOTHING: SearchIndexResult<Result> = { rows: [], total: 0, totalIsExact: true }
 const NONE: SomeResults = { rows: [], isCut: false }
 
@@ -56,7 +58,7 @@ const search = defineRoute({
   tag: 'Search',
   summary: 'Find addresses, ranges and networks',
   description:
-    'Every word must match, in any order, part of an address, name, MAC, description, custom field, CIDR, VRF or tag. Addresses and MACs may be pasted in any notation; `vlan 10` finds what is in that VLAN. A full DNS name finds its addresses. The kind `former` is an address that the whole name or MAC once had. The kind `prefix` says whether a CIDR that is not a network is free, and names the network around it. An exact address match comes first, even if free; then other addresses, including those that start with the text; then the other kinds. If there are too many, addresses get half the limit. The header `X-Total-Count` counts all results, `X-Total-Is-Minimum: true` says that there may be more, and `Link` leads to the next page.',
+    'Every word must match, in any order, part of an address, name, MAC, description, custom field, CIDR, VRF or tag. Addresses and MACs may be pasted in any notation; `vlan 10` finds what is in that VLAN. A full DNS name finds its addresses. The kind `former` is an address that the whole name or MAC once had. The kind `prefix` says whether a CIDR that is not a network is free, and names the network around it. The kind `vrf` is found by its name, description, route distinguisher or route targets, and `number` is an allocated AS number, route target or route distinguisher. An exact address match comes first, even if free; then other addresses, including those that start with the text; then the other kinds. If there are too many, addresses get half the limit. The header `X-Total-Count` counts all results, `X-Total-Is-Minimum: true` says that there may be more, and `Link` leads to the next page.',
   permission: 'read',
   scoped: true,
   reads: true,
@@ -107,6 +109,8 @@ const search = defineRoute({
     const former = wants('former') ? await findFormer(call, q) : NONE
     const sites = wants('site') ? await findSites(call, terms) : []
     const prefixes = wants('prefix') ? await findPrefix(call, q) : []
+    const vrfs = wants('vrf') ? await findVrfs(call, q) : []
+    const numbers = wants('number') ? await findNumbers(call, q) : []
     const isNetwork = onlyWord(terms)?.type === 'cidr' && networks.length > 0
     // One more than the page holds shows whether another page follows.
     const count = addressesSent + limit + 1
@@ -116,7 +120,9 @@ const search = defineRoute({
         : NOTHING
     const page = { addressesSent, othersSent, limit }
     const others = [
-      ...sites.slice(0, LEADING_SITES_MAX),
+      ...sites.slice(0, LEADING_MAX),
+      ...vrfs.slice(0, LEADING_MAX),
+      ...numbers,
       ...ranges,
       ...vlans,
       ...networks,
@@ -124,7 +130,8 @@ const search = defineRoute({
       ...zones,
       ...records.rows,
       ...former.rows,
-      ...sites.slice(LEADING_SITES_MAX),
+      ...sites.slice(LEADING_MAX),
+      ...vrfs.slice(LEADING_MAX),
     ]
     const isCut = !addresses.totalIsExact || records.isCut || former.isCut
     return answerPage(call, { addresses, others, isCut }, page)
@@ -169,7 +176,7 @@ async function findNetworks(
     call.access,
     networksOf(reads, reads.vrfs(), candidates),
     ([vrf, network]) => {
-      if (!matches(network, vrf)) return
+      if (!matches(network, vrf, labelTextsOf(network, reads))) return
       found.push(() => {
         const free = reads.figures(network.id)?.available ?? 0n
         return writeResult({

@@ -10,19 +10,16 @@ import { t } from '../ui/i18n'
 type Routing = Omit<Api.VrfPatch, 'name' | 'description'>
 
 export function RoutingFields({ vrf }: { readonly vrf: Api.Vrf | undefined }): ReactNode {
-  const [initial] = useState({
+  const initial = {
     rd: vrf?.rd ?? '',
     import_targets: vrf?.import_targets?.join(', ') ?? '',
     export_targets: vrf?.export_targets?.join(', ') ?? '',
-  })
+  }
   const [targetPool, setTargetPool] = useState('')
   const rdPools = usePoolOptions('rd')
   const targetPools = usePoolOptions('rt')
   const field = (name: keyof typeof initial, label: string, description?: string): ReactNode => (
-    <>
-      <Field name={name} label={label} description={description} defaultValue={initial[name]} />
-      <input type="hidden" name={`initial_${name}`} value={initial[name]} />
-    </>
+    <Field name={name} label={label} description={description} defaultValue={initial[name]} />
   )
   return (
     <>
@@ -66,17 +63,15 @@ function usePoolOptions(kind: 'rd' | 'rt'): readonly (readonly [string, string])
   return options.length === 0 ? null : [['', t('vrfNoPool')], ...options]
 }
 
-/** Has only the fields that the user edited, so that saving does not overwrite what others changed meanwhile. */
 export function readRouting(readField: FieldReader): Routing {
-  const isEdited = (name: string): boolean => readField(name) !== readField(`initial_${name}`)
   const listIn = (name: string): string[] => readField(name).match(/[^\s,]+/g) ?? []
   const rdPool = readField('rd_pool')
   const targetPool = readField('target_pool')
   const direction = readField('direction')
   return {
-    ...(isEdited('rd') && { rd: readField('rd') || null }),
-    ...(isEdited('import_targets') && { import_targets: listIn('import_targets') }),
-    ...(isEdited('export_targets') && { export_targets: listIn('export_targets') }),
+    rd: readField('rd') || null,
+    import_targets: listIn('import_targets'),
+    export_targets: listIn('export_targets'),
     ...(rdPool && { rd_pool: rdPool }),
     ...(targetPool && direction !== 'export' && { import_target_pool: targetPool }),
     ...(targetPool && direction !== 'import' && { export_target_pool: targetPool }),
