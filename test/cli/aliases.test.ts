@@ -60,3 +60,8 @@ t.test('the help has every command in a group', async t => {
     /\nAddresses:\n {2}allocate\|add .*\nPlanning:\n {2}network /s,
   )
 })
+
+t.test('show without a noun points a CIDR to the command for networks', async t => {
+  const { code, err } = await ipam(['show', '10.20.1.0/26'])
+  t.match({ code, err }, { code: 2, err: 'use: ipam network show 10.20.1.0/26' })
+})

@@ -1,4 +1,4 @@
-// A network that an undo cannot delete keeps its parent, VLAN, ranges and DHCP scope, as the preview predicts.
+// A network that an undo cannot delete keeps its parent, VLAN, ranges, reservations and DHCP scope, as the preview predicts.
 import type { Test } from 'tap'
 import { finishImports } from '../export/properties/quick-import.js'
 import { type Json, TestNode } from '../export/properties/test-node.js'
@@ -24,6 +24,7 @@ t.test('the undo of a copy leaves a used network complete', async t => {
       last: `10.3.${value}.199`,
     })
     await send('PUT', `networks/${id}/dhcp`, { ranges: [range.id] })
+    await send('POST', 'reservations', { cidr: `10.3.${value}.9/32`, reason: 'Printer' })
   }
   const pairs = [{ from: '10.3.0.0/16', to: '10.4.0.0/16' }]
   const { id } = await send('POST', 'networks/copy', { pairs, site: 'cologne' })
@@ -45,11 +46,12 @@ t.test('the undo of a copy leaves a used network complete', async t => {
       'address-taken',
       'row-network-stays',
       'row-network-stays',
+      'row-network-stays',
     ],
   )
   await send('POST', `imports/${id}/undo`)
   t.same(await send('GET', `imports/${id}/rows?stayed=true`), predicted)
-  t.match(await send('GET', `imports/${id}`), { state: 'undone', made: 0, kept: 6 })
+  t.match(await send('GET', `imports/${id}`), { state: 'undone', made: 0, kept: 7 })
   const isUnused = ({ network, pool, number }: Json) =>
     network === '10.4.20.0/24' || (pool === 'cologne' && Number(number) === 20)
   t.same(

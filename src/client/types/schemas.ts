@@ -1614,6 +1614,7 @@ export type DryRun = {
       }
     | undefined
   readonly complete?: boolean | undefined
+  readonly transfers?: ReadonlyArray<NetworkTransfer> | undefined
   readonly contents?: DeletedContents | undefined
   readonly warnings?: ReadonlyArray<Warning> | undefined
 }
@@ -2821,6 +2822,16 @@ export type NetworkPatch = {
   readonly gateway_name?: string | null | undefined
 }
 
+export type NetworkSettings = {
+  readonly cidr: string
+  readonly gateway: string | null
+  readonly vlan_id: number | null
+  readonly tenant: string | null
+  readonly site: string | null
+  readonly role: string | null
+  readonly hold_hours: number
+}
+
 export type NetworkStats = {
   readonly network_id: string
   readonly total_ips: number | bigint
@@ -2831,6 +2842,14 @@ export type NetworkStats = {
   readonly first_available: string | null
   readonly last_allocated: string | null
   readonly fullness: Fullness
+}
+
+export type NetworkTransfer = {
+  readonly from: NetworkSettings
+  readonly to: NetworkSettings
+  readonly allocations: number
+  readonly reservations: number
+  readonly ranges: number
 }
 
 export type NewAllocation = {
@@ -3322,6 +3341,7 @@ export type NumberPool = {
   readonly total_values: number
   readonly allocated_count: number
   readonly available_count: number
+  readonly bare_count?: number | undefined
   readonly next_free?: string | null | undefined
   readonly created_at: string
   readonly updated_at: string

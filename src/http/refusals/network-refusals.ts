@@ -81,7 +81,7 @@ export const networkRefusals = {
   'target-not-empty': {
     status: 409,
     english: ({ cidr, taken }) =>
-      `A copy needs an empty place, but ${cidr} has ${taken}; choose another target, or remove that. If it is an address hold, wait until it ends.`,
+      `A copy needs an empty place, but ${cidr} ${taken === cidr ? 'is a network already' : `has ${taken}`}; choose another target, or remove that. If it is an address hold, wait until it ends.`,
     chinese: '复制的目标网段不是空的',
     fields: ({ cidr, taken }) => ({ cidr, taken }),
   },

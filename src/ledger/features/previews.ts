@@ -29,6 +29,8 @@ import {
 } from './networks/network-reshaping.js'
 import { checkBlockLength } from './pools/blocks.js'
 import { poolToDelete } from './pools/pools.js'
+import { findCountry } from './regions/countries.js'
+import { findRegion } from './regions/regions.js'
 
 export type NetworkCommand =
   Command<`network.${'create' | 'resize' | 'split' | 'merge' | 'move' | 'delete'}`>
@@ -44,6 +46,8 @@ const FIRST_CHECKS = {
   'zone-key.revoke': keyToRevoke,
   'user.delete': userToDelete,
   'api-token.revoke': tokenToRevoke,
+  'country.delete': findCountry,
+  'region.retire': (context, { id }) => findRegion(context, id),
 } satisfies { readonly [Type in Command['type']]?: FirstCheck<Command<Type>> }
 
 type FirstCheck<Checked> = (context: CommandContext, command: Checked) => object | Refused

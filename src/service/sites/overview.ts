@@ -23,6 +23,7 @@ import { inTreeOrder } from '../networks/tree-order.js'
 import { sortInSlices } from '../sort-in-slices.js'
 import { visitInSlices } from '../time-slicer.js'
 import { poolsOfSite } from './site-pools.js'
+import { SpareVlans } from './spare-vlans.js'
 
 /** `depth` counts the networks of the same site that contain it. */
 export type SiteNetwork = { readonly network: Network; readonly depth: number }
@@ -85,7 +86,7 @@ export async function readSiteOverview(access: Access, site: WantedLabel): Promi
   return { totals, networks, vlans, teams: await readTeams(access, sorted) }
 }
 
-/** The VLANs that the site's networks use, and those in its pools that belong to no other site. */
+/** The VLANs that the site's networks use, those that have its label, and the unused ones of pools that no other site shares. */
 async function readVlans(
   access: Access,
   site: WantedLabel,
@@ -98,15 +99,13 @@ async function readVlans(
   })
   for (const pool of poolsOfSite(site, ['vlan'], access.view.reads)) {
     const claims = allPages(page => access.view.reads.numberPage(pool.id, page))
+    const spares = new SpareVlans(pool, [site])
     await visitInSlices(access, claims, claim => {
-      if (vlans.has(claim.id)) return
+      spares.note(claim, access.view.reads)
       const label = tagValue(claim.details?.tags ?? [], 'site')
-      const belongsHere =
-        label === null
-          ? access.view.reads.plan.networksInVlan(claim).length === 0
-          : site.matches(label)
-      if (belongsHere) vlans.set(claim.id, { claim, pool })
+      if (site.matches(label)) vlans.set(claim.id, { claim, pool })
     })
+    for (const claim of spares.claims()) vlans.set(claim.id, { claim, pool })
   }
   return [...vlans.values()].sort((a, b) => a.claim.value - b.claim.value || a.pool.id - b.pool.id)
 }

@@ -127,6 +127,8 @@ export function scopedPlan(visibility: Visibility): PlanReads {
     networksInVlan: claim =>
       visibility.showsPool(claim.poolId) ? shown(plan.networksInVlan(claim)) : [],
     networksWithVlanNumber: vlanId => byVlanNumber().get(vlanId) ?? [],
+    // Like the other figures of a visible pool, this counts what hidden networks use.
+    bareVlanCounter: () => plan.bareVlanCounter(),
     poolsWithVlanNumber: vlanId =>
       plan.poolsWithVlanNumber(vlanId).filter(({ id }) => visibility.showsPool(id)),
     numberPools: kinds => plan.numberPools(kinds).filter(({ id }) => visibility.showsPool(id)),

@@ -45,7 +45,7 @@ t.test('a wrong target is refused before anything is written', async t => {
     [[{ from, to: '10.6.0.0/16' }], 409, /has 10\.6\.0\.9/],
     [[{ from, to: '10.7.0.0/16' }], 409, /has 10\.7\./],
     [[{ from, to: '10.8.0.0/16' }], 409, /has 10\.8\.0\.0/],
-    [[{ from, to: '10.9.0.0/16' }], 409, /has 10\.9\.0\.0\/16/],
+    [[{ from, to: '10.9.0.0/16' }], 409, /but 10\.9\.0\.0\/16 is a network already/],
     [[{ from, to: '10.4.0.0/17' }], 400, /must be an IPv4 \/16/],
     [[{ from, to: '2001::/16' }], 400, /must be an IPv4 \/16/],
     [[{ from, to: from }], 400, /overlaps the source/],

@@ -80,21 +80,26 @@ export function checkPreview(ledger: Ledger, { said, before }: Preview, outcome:
   if (actual !== expected)
     throw new Error(`the preview differs\n  is:        ${actual}\n  should be: ${expected}`)
   if (said.impact === undefined) return
-  for (const [kind, handedOver] of Object.entries(said.impact.handedOver) as [Kind, number][]) {
-    const orphans = [...before.homes[kind]].filter(([, home]) =>
-      deleted.some(({ id }) => id === home),
-    )
+  const { handedOver, transfers } = said.impact
+  const cidrOf = (networks: readonly Network[], id: number | undefined) =>
+    networks.filter(network => network.id === id).map(formatCidr)[0]
+  for (const kind of ['allocations', 'reservations', 'ranges'] as const) {
     // A kept address gives way if it becomes the network's own. Nothing else may end.
     const hasGivenWay = (id: number) =>
       kind === 'reservations' && before.keptIds.has(id) && !after.keptIds.has(id)
-    const heirs = orphans
-      .filter(([id]) => !hasGivenWay(id))
-      .map(([id]) => after.homes[kind].get(id))
-    deepStrictEqual(
-      heirs,
-      Array(handedOver).fill(said.changed[0]?.id),
-      `other ${kind} are handed over`,
-    )
+    const moves = [...before.homes[kind]]
+      .filter(([id, home]) => own.has(home) && !hasGivenWay(id))
+      .map(([id, from]) => ({ from, to: after.homes[kind].get(id) }))
+    const heirs = moves.filter(({ from, to }) => from !== to).map(({ to }) => own.has(to ?? 0))
+    deepStrictEqual(heirs, Array(handedOver[kind]).fill(true), `other ${kind} are handed over`)
+    for (const transfer of transfers) {
+      const made = moves.filter(
+        ({ from, to }) =>
+          from === transfer.from.network.id &&
+          cidrOf(after.networks, to) === formatCidr(transfer.to.network),
+      )
+      deepStrictEqual(made.length, transfer[kind], `other ${kind} are transferred`)
+    }
   }
 }
 

@@ -1,7 +1,9 @@
 // ipam who: who has an address, or had it at a given time.
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
+import { shellWord } from '../../../lib/index.js'
 import { type Context, contextOf, type ProcessIo, withClientOptions } from '../../context.js'
+import { UsageError } from '../../errors.js'
 import { resolveAddress, TwoAddressesError } from '../../host-names.js'
 import { hostNetworkFields, showsHostNetwork } from '../../host-network.js'
 import { named } from '../../named-argument.js'
@@ -28,6 +30,10 @@ export function whoCommand(io: ProcessIo): Command {
     )
     .option('--vrf <name>', 'only in this VRF (default: all)')
   return command.action(async (host: string, { at, vrf }: { at?: Date; vrf?: string }) => {
+    if (/^[\da-f.:]+\/\d+$/i.test(host))
+      throw new UsageError(
+        `${host} is a network, not an address; use: ipam network show ${host}${vrf === undefined ? '' : ` --vrf ${shellWord(vrf)}`}`,
+      )
     const { client, output } = contextOf(command, io)
     const found: Found[] = []
     for (const address of await addressesNamed(client, host, vrf))

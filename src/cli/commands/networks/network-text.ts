@@ -4,6 +4,7 @@ import { counted, type Preview } from '../../confirm.js'
 import { formatFields } from '../../output/output.js'
 import { deletedContentsLines } from './deletion-text.js'
 import { impactLines } from './network-impact.js'
+import { settingChanges } from './transfer-text.js'
 
 /** Rounded, but never to 0% or 100% unless that is exact. */
 function percentText({
@@ -75,16 +76,27 @@ export function previewOf(dryRun: Api.DryRun, before: Api.Network | null): Previ
     ...linesOf('change', dryRun.changed),
     ...linesOf('create', dryRun.created),
     ...contentsLines(dryRun.adopted, list => `  adopt   ${list}`),
-    ...contentsLines(
-      dryRun.handed_over ?? {},
-      list => `  hand    ${list} to the network that stays`,
-    ),
+    ...transferLines(dryRun),
     ...impactLines(dryRun),
   ]
   if (dryRun.contents) lines.push(...deletedContentsLines(dryRun.contents))
   if (dryRun.deleted.some(({ undoable }) => !undoable)) lines.push('It cannot be undone.')
   const isHarmless = before === null && allocations + reservations + ranges === 0
   return { answer: dryRun, lines, isHarmless }
+}
+
+function transferLines({ transfers, handed_over: handedOver }: Api.DryRun): string[] {
+  if (transfers === undefined)
+    return contentsLines(handedOver ?? {}, list => `  hand    ${list} to the network that stays`)
+  const lines = transfers.flatMap(transfer => {
+    const route = `from ${transfer.from.cidr} to ${transfer.to.cidr}`
+    return [
+      ...contentsLines(transfer, list => `  hand    ${list} ${route}`),
+      ...settingChanges(transfer).map(change => `  set     ${change}, ${route}`),
+    ]
+  })
+  const more = lines.length - LINES_MAX
+  return more > 0 ? [...lines.slice(0, LINES_MAX), `  and ${more} more, which --json lists`] : lines
 }
 
 /** One line, or none if all counts are 0. */

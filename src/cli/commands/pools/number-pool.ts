@@ -29,7 +29,10 @@ const shared: Omit<NumberFamily, 'command' | 'path' | 'pools' | 'creation'> = {
     { title: 'TYPE', value: pool => ('kind' in pool ? pool.kind : pool.pool_type) },
     { title: 'RANGE', value: pool => pool.format_display },
     { title: 'ALLOCATED', value: pool => pool.allocated_count },
-    { title: 'AVAILABLE', value: pool => pool.available_count },
+    {
+      title: 'AVAILABLE',
+      value: pool => pool.available_count - (('kind' in pool && pool.bare_count) || 0),
+    },
     { title: 'DESCRIPTION', value: pool => pool.description, text: true },
   ],
   itemColumns: [

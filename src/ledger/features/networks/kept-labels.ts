@@ -88,8 +88,7 @@ export function planLabelsAfterReshaping(
   const [outermost] = sources as [NetworkNode]
   if (outermost.network.vrfId !== target.vrfId)
     return planUnlessRestored([{ node: outermost, inherited: outside }])
-  const inside: LabelLookup = key =>
-    tagValue(target.tags, key) ?? (passesToNetworks(key) ? outside(key) : null)
+  const inside = labelsInside(target, outside)
   const covered = relatedNetworksOf(space, target.vrfId, target, Number.POSITIVE_INFINITY).inside
   const neighbours = new Set([
     ...sources.flatMap(({ children }) => children),
@@ -102,6 +101,20 @@ export function planLabelsAfterReshaping(
   const returnsContents = context.isReverting && sources.length > 1
   const refused = returnsContents ? null : checkContents(context, plan, inside)
   return refused ?? planUnlessRestored(heirs)
+}
+
+/** The labels that a network has or inherits once it has replaced the sources. */
+export function labelsAfterReshaping(
+  { space }: CommandContext,
+  sources: readonly NetworkNode[],
+  target: Network,
+): LabelLookup {
+  const { parent } = space.locate(target.vrfId, target)
+  return labelsInside(target, labelsAround(parent, new Set(sources)))
+}
+
+function labelsInside({ tags }: Network, outside: LabelLookup): LabelLookup {
+  return key => tagValue(tags, key) ?? (passesToNetworks(key) ? outside(key) : null)
 }
 
 /** Nothing but the running undo has changed the network since the undone revision, so it returns to its former labels. */

@@ -48,16 +48,42 @@ export function lowestFreeNumber(
   context: Lookup & Pick<CommandContext, 'version'>,
   pool: NumberPool,
 ): number | null {
-  const { numbers, space, version } = context
-  const isUsedBare = (vlanId: number) =>
-    [...space.vlans.of(vlanId)].some(({ network }) => vlanOf(context, network.subnet) === null)
+  const { numbers, version } = context
   for (let { rangeStart } = pool; rangeStart <= pool.rangeEnd;) {
     const number = numbers.lowestFree({ ...pool, rangeStart }, version)
-    if (number === null || version < 10 || pool.kind !== 'vlan' || !isUsedBare(number))
+    if (number === null || version < 10 || pool.kind !== 'vlan' || !isUsedBare(context, number))
       return number
     rangeStart = number + 1
   }
   return null
+}
+
+function isUsedBare(context: Lookup, vlanId: number): boolean {
+  for (const { network } of context.space.vlans.of(vlanId))
+    if (vlanOf(context, network.subnet) === null) return true
+  return false
+}
+
+/**
+ * Returns a function that counts the unallocated numbers of a pool that `lowestFreeNumber` skips. It examines the
+ * networks of each number only once, so that one such function serves a whole list of pools.
+ */
+export function bareVlanCounter(
+  context: Lookup & Pick<CommandContext, 'version'>,
+): (pool: NumberPool) => number {
+  const { numbers, space, version } = context
+  const known = new Map<number, boolean>()
+  return pool => {
+    if (pool.kind !== 'vlan') return 0
+    let count = 0
+    for (const number of space.vlans.numbers()) {
+      if (number < pool.rangeStart || number > pool.rangeEnd) continue
+      if (numbers.holder(pool, number, version) !== null) continue
+      if (!known.has(number)) known.set(number, isUsedBare(context, number))
+      if (known.get(number)) count++
+    }
+    return count
+  }
 }
 
 /**

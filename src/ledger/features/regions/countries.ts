@@ -79,7 +79,7 @@ export function deleteCountry(
   return done()
 }
 
-function findCountry(
+export function findCountry(
   { state }: CommandContext,
   { code, ifRevision }: { readonly code: string; readonly ifRevision: number | null },
 ): Country | Refused {

@@ -6,6 +6,11 @@ export class VlanUsers {
   readonly #byNumber = new Map<number, Set<NetworkNode>>()
   readonly #byLink = new Map<number, Set<NetworkNode>>()
 
+  /** The numbers that networks have or once had, in no fixed order. */
+  numbers(): Iterable<number> {
+    return this.#byNumber.keys()
+  }
+
   /** In no fixed order. */
   of(vlanId: number): Iterable<NetworkNode> {
     return this.#byNumber.get(vlanId) ?? []

@@ -1,9 +1,10 @@
 // The VLAN pools of a new site: one for each pool that the source's networks use, in a layer-2 domain of their own.
 import { type Entry, numberEntry, poolEntry } from '../../../export/index.js'
-import type { Cidr, NumberClaim, NumberPool } from '../../../ledger/index.js'
+import type { Cidr, Network, NumberClaim, NumberPool } from '../../../ledger/index.js'
 import type { Reads } from '../../../store/index.js'
 import { allPages } from '../../all-pages.js'
 import { contains } from '../../exports/selection.js'
+import { SpareVlans } from '../../sites/spare-vlans.js'
 import type { SiteNames } from './labels.js'
 
 /** `source` is how the preview names the original. */
@@ -32,22 +33,24 @@ export class SiteVlans {
 
   /** A pool may be shared with other sites, whose VLANs stay behind. */
   *entries(reads: Reads, vrfId: number, sources: readonly Cidr[]): Generator<SourcedEntry | null> {
-    const isOthers = (claim: NumberClaim) => {
-      const networks = reads.plan.networksInVlan(claim)
-      const isUsedHere = networks.some(
-        network => network.vrfId === vrfId && sources.some(source => contains(source, network)),
-      )
-      return networks.length > 0 && !isUsedHere
-    }
+    const sites = this.names.oldSites.map(site => reads.plan.wantedLabel('site', site))
+    const isCopied = (network: Network): boolean =>
+      network.vrfId === vrfId && sources.some(source => contains(source, network))
     for (const old of this.pools) {
       const pool = this.newNames.get(old.name)
       const administrator = this.#domainOf(old)
       const entry = { ...poolEntry(old), pool, administrator, title: undefined }
       yield { entry, source: old.name }
+      const copyOf = (claim: NumberClaim): SourcedEntry => ({
+        entry: { ...numberEntry(old, claim), pool, holders: undefined },
+        source: `${old.name}/${claim.value}`,
+      })
+      const spares = new SpareVlans(old, sites)
       for (const claim of allPages(page => reads.numberPage(old.id, page))) {
-        const entry = { ...numberEntry(old, claim), pool, holders: undefined }
-        yield isOthers(claim) ? null : { entry, source: `${old.name}/${claim.value}` }
+        const networks = spares.note(claim, reads)
+        yield networks.some(isCopied) ? copyOf(claim) : null
       }
+      for (const claim of spares.claims()) yield copyOf(claim)
     }
   }
 

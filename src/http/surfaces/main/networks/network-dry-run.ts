@@ -16,6 +16,7 @@ import { takeWarningsAsHeader } from '../../../warnings/warnings.js'
 import { dryRunField } from '../schemas.js'
 import { DeletedContents } from './deleted-contents.js'
 import { impactFields } from './network-impact.js'
+import { Transfer } from './network-transfers.js'
 import { PlannedNetwork } from './planned-network.js'
 
 export const dryRunQuery = Type.Object(dryRunField)
@@ -51,6 +52,17 @@ export const DryRun = view<Effects, Reads>('DryRun', {
     ({ adopted }) => adopted,
   ],
   ...impactFields,
+  transfers: [
+    Type.Optional(
+      Type.Array(Transfer.schema, {
+        description: 'One for each part of a split, or for each network of a merge.',
+      }),
+    ),
+    ({ impact }, reads) =>
+      impact?.transfers.length
+        ? impact.transfers.map(one => Transfer.toObject(one, reads))
+        : undefined,
+  ],
   contents: [
     Type.Optional(DeletedContents.schema),
     ({ contents }, reads) => contents && DeletedContents.toObject(contents, reads),

@@ -77,7 +77,7 @@ export const impactFields = {
   handed_over: field(
     object(
       { allocations: count, reservations: count, ranges: count },
-      { description: 'From the deleted networks to the one that stays.' },
+      { description: 'What passes from one of these networks to another; holds count too.' },
     ),
     ({ handedOver }) => handedOver,
   ),

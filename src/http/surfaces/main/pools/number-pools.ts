@@ -56,13 +56,17 @@ async function searchPools(
   const words = searchWords(query.q)
   const ids = query.ids?.split(',')
   const found: NumberPool[] = []
+  const countBare = call.view.reads.plan.bareVlanCounter()
   await visitInSlices(call.access, pools, pool => {
     if (ids && !ids.includes(String(formatId.pool('number', pool.id)))) return
     if (!words.every(word => searchableText([pool.name, pool.description]).includes(word))) return
     if (query.may_allocate && call.access.rights?.allows('allocate', { poolId: pool.id }) === false)
       return
     const figures = query.nearly_full ? call.view.reads.numberFigures(pool.id) : null
-    if (figures === null || figures.available <= figures.total * (1 - NEARLY_FULL_RATIO))
+    if (
+      figures === null ||
+      figures.available - countBare(pool) <= figures.total * (1 - NEARLY_FULL_RATIO)
+    )
       found.push(pool)
   })
   return found.sort((a, b) => a.id - b.id)
@@ -92,11 +96,12 @@ const listPools = defineRoute({
   handle: async (call, { query }) => {
     const { reads, scans } = call.view
     const kinds = query.kind === undefined ? everyKind : [query.kind]
+    const countBare = reads.plan.bareVlanCounter()
     const render = (pool: NumberPool) => {
       const figures = reads.numberFigures(pool.id)
-      return (
-        figures && schemas.NumberPool.toJson(pool, { ...figures, next: reads.nextNumber(pool.id) })
-      )
+      if (figures === null) return null
+      const next = reads.nextNumber(pool.id)
+      return schemas.NumberPool.toJson(pool, { ...figures, next, bare: countBare(pool) })
     }
     const [site] = wantedLabelsOf(query, reads)
     if (Object.keys(PoolSearch.properties).some(name => name in query)) {
@@ -151,7 +156,8 @@ const readPool = defineRoute({
     const figures = reads.numberFigures(pool.id)
     if (figures === null) throw poolNotFound('number', pool.name)
     const next = reads.nextNumber(pool.id)
-    return poolAnswer({ pool, figures, next }, 200, [])
+    const bare = reads.plan.bareVlanCounter()(pool)
+    return poolAnswer({ pool, figures, next, bare }, 200, [])
   },
 })
 
@@ -217,17 +223,21 @@ export function findNumberPool(call: Call): NumberPool {
 /** `figures` holds the pool's usage counts; `next` is its next free number. */
 type PoolWithUsage = Pick<ResultOf<'number-pool'>, 'pool' | 'figures'> & {
   readonly next?: number | null
+  readonly bare?: number
 }
 
 function poolAnswer(
-  { pool, figures, next }: PoolWithUsage,
+  { pool, figures, next, bare = 0 }: PoolWithUsage,
   status: number,
   headers: string[],
 ): Answer {
   headers.push('ETag', `"${pool.revision}"`)
   return {
     status,
-    body: schemas.NumberPool.toJson(pool, next === undefined ? figures : { ...figures, next }),
+    body: schemas.NumberPool.toJson(
+      pool,
+      next === undefined ? figures : { ...figures, next, bare },
+    ),
     headers,
   }
 }

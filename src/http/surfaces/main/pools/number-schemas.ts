@@ -50,7 +50,7 @@ const adminOrNull = {
 }
 
 /** `next` is the next free number. If it is absent, the response omits `next_free`. */
-type Usage = NumberFigures & { readonly next?: number | null }
+type Usage = NumberFigures & { readonly next?: number | null; readonly bare?: number }
 
 export const NumberPool = view<Pool, Usage>('NumberPool', {
   id: [idSchema('numpool-1'), ({ id }) => formatId.pool('number', id)],
@@ -80,6 +80,15 @@ export const NumberPool = view<Pool, Usage>('NumberPool', {
         'Numbers taken by other pools of the same kind, format and admin_value are not available.',
     }),
     (_, { available }) => available,
+  ],
+  bare_count: [
+    Type.Optional(
+      Type.Integer({
+        description:
+          'How many of the available VLAN ids are used by networks that name no VLAN. They are allocated only by value. Only returned by reads, and omitted if 0.',
+      }),
+    ),
+    (_, { bare }) => bare || undefined,
   ],
   next_free: [
     Type.Optional(

@@ -157,6 +157,7 @@ const deleteCountry = defineRoute({
   summary: 'Delete a country',
   description: 'Its regions stay, without a country.',
   permission: 'admin',
+  previewable: true,
   conditional: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {

@@ -266,6 +266,7 @@ const retireRegion = defineRoute({
   description:
     'Deletes its network everywhere; networks inside it stay. If it has hosts or reservations, `cascade` is needed.',
   permission: 'release',
+  previewable: true,
   conditional: true,
   query: schemas.RetireRegionQuery,
   answers: { 200: { description: 'Deleted.', schema: schemas.Retired } },

@@ -171,6 +171,7 @@ const deleteReservation = defineRoute({
   description:
     "Your own; admins can cancel anyone's. If it has already ended, it is hidden; anything created from it is kept.",
   permission: 'release',
+  previewable: true,
   conditional: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async (call): Promise<Answer> => {

@@ -8,6 +8,7 @@ import { type AccessChange, accessChanges } from './access.js'
 import { type AffectedClient, affectedClients } from './clients.js'
 import { type Some, someOf } from './counted-sample.js'
 import { type NameRecord, nameChanges } from './names.js'
+import { type ContentCounts, handedOverIn, type Transfer, transfersOf } from './transfers.js'
 
 export type Following<Item> = Some<Item> & {
   readonly follows: boolean
@@ -23,8 +24,8 @@ export type Impact = {
     readonly zones: Following<{ readonly name: string; readonly isNew: boolean }>
     readonly grants: Following<NamedGrant>
   }
-  /** From the networks that are deleted to the one that stays. Holds count as allocations. */
-  readonly handedOver: Readonly<Record<'allocations' | 'reservations' | 'ranges', number>>
+  readonly handedOver: ContentCounts
+  readonly transfers: readonly Transfer[]
   /** If not, a bound on work was reached, and the counts may be too low. */
   readonly isComplete: boolean
 }
@@ -33,7 +34,7 @@ type NamedGrant = Pick<Grant, 'id' | 'level'> &
   Readonly<Record<'user' | 'team' | 'cidr', string | null>>
 
 export function impactOf(context: CommandContext, reshaping: Reshaping): Impact {
-  const { sources, plans, carry } = reshaping
+  const { carry } = reshaping
   const { identities } = context
   const { isComplete: hasAllNames, ...names } = nameChanges(context, reshaping)
   const { isComplete: hasAllPeople, ...access } = accessChanges(context, reshaping)
@@ -49,20 +50,13 @@ export function impactOf(context: CommandContext, reshaping: Reshaping): Impact 
     level,
     cidr: scope.cidr,
   }))
-  const deletedIds = new Set<number | null>(sources.map(({ network }) => network.id))
-  for (const { target } of plans) deletedIds.delete(target.id)
-  const count = (kind: 'claims' | 'reservations' | 'ranges') =>
-    plans[0]?.[kind].filter(({ networkId }) => deletedIds.has(networkId)).length ?? 0
   return {
     names,
     access,
     clients,
     carry: { zones: following(carry.zones, zones), grants: following(carry.grants, grants) },
-    handedOver: {
-      allocations: count('claims'),
-      reservations: count('reservations'),
-      ranges: count('ranges'),
-    },
+    handedOver: handedOverIn(reshaping),
+    transfers: transfersOf(context, reshaping),
     isComplete: hasAllNames && hasAllPeople && hasAllClients,
   }
 }
