@@ -1,4 +1,6 @@
 // Tests the console's network logic without a browser: the "nearly full" rule and filtering.
+import { fullnessText } from '../../src/cli/commands/networks/network-text.js'
+import { percentTenths } from '../../src/http/answer/percent.js'
 import { t } from '../support/tap.js'
 import { importWebModule } from './module.js'
 
@@ -7,7 +9,7 @@ type TreeModule = {
   readNetwork(row: object): object
   matcherOf(filter: string): (network: object) => boolean
 }
-type StripModule = { isNearlyFull(branch: object): boolean }
+type StripModule = { isNearlyFull(branch: object): boolean; percentText(percent: number): string }
 
 const defaults = {
   id: 'net-1',
@@ -49,4 +51,17 @@ t.test('the filter ignores case and Unicode normalization', async t => {
     ['Cafe\u0301', 'CAF\u00c9'],
   ] as const)
     t.ok(matcherOf(filter)(readNetwork({ ...network, description: name })), name)
+})
+
+t.test('the console and the CLI round usage in the same way', async t => {
+  const { percentText } = await importWebModule<StripModule>('networks/usage-bar.ts')
+  for (const size of [254, 4094]) {
+    const differing = Array.from({ length: size + 1 }, (_, used) => used).filter(used => {
+      const free = size - used
+      const percent = percentTenths(BigInt(used), BigInt(size))
+      const inCli = fullnessText({ size, used, free, free_outside_ranges: free, percent })
+      return percentText((100 * used) / size).replace(' ', '') !== inCli
+    })
+    t.same(differing, [])
+  }
 })

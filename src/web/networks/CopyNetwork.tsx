@@ -5,11 +5,12 @@ import { queryClient } from '../api/client'
 import { grantsAt } from '../api/rights'
 import { hasPermission, useHasPermission, useSession } from '../api/session'
 import type { Session } from '../api/types'
-import { Field } from '../parts/Form'
-import { FormButtons, textOf, useSubmit } from '../ui/Form'
+import { Field, Form } from '../parts/Form'
+import { textOf } from '../ui/Form'
 import { FormPopover } from '../ui/FormPopover'
 import { t } from '../ui/i18n'
 import { Loading } from '../ui/Loading'
+import { normalizeForSearch } from '../ui/normalize'
 import { navigate } from '../ui/route'
 import { CopyTarget, OptionalCopyTarget } from './CopyTarget'
 import type { Network } from './tree/tree'
@@ -71,27 +72,35 @@ export function CopyForm({ network, companions, onClose }: FormProps): ReactNode
   const asksForSite = useHasPermission('update')
   const tree = useTreePart({ ids: sources.map(({ id }) => id).join() })
   const parentOf = (id: string) => tree?.byId.get(id)?.parent?.network.cidr
-  const { refusal, isBusy, submit } = useSubmit(async data => {
-    const pairs = sources
-      .filter(({ id }) => data.has(id))
-      .map(({ id, cidr: from }) => {
-        const to = textOf(data, id).trim()
-        return to === '' ? { from, parent: parentOf(id) } : { from, to }
-      })
+  const isAtSite = (id: string, typed: string): boolean => {
+    const source = tree?.byId.get(id)?.network
+    return [source?.labels.site, source?.labelNames.site].some(
+      name => name !== undefined && normalizeForSearch(name) === normalizeForSearch(typed),
+    )
+  }
+  const send = async (_: unknown, form: HTMLFormElement): Promise<void> => {
+    const data = new FormData(form)
+    const copied = sources.filter(({ id }) => data.has(id))
+    const pairs = copied.map(({ id, cidr: from }) => {
+      const to = textOf(data, id).trim()
+      return to === '' ? { from, parent: parentOf(id) } : { from, to }
+    })
     const site = textOf(data, 'site').trim() || undefined
+    if (site !== undefined && copied.some(({ id }) => isAtSite(id, site)))
+      throw new Refusal(400, t('copySameSite', { name: site }), 'site')
     const body = { pairs, site, vrf: network.vrf }
     const planned = await call({ method: 'POST', path: '/api/v1/networks/copy', body }).catch(
       error => {
-        throw explained(error, pairs)
+        throw explained(error, pairs, copied)
       },
     )
     queryClient.setQueryData(['import', planned.id], planned)
     void queryClient.invalidateQueries({ queryKey: ['imports'] })
     navigate(`import/${planned.id}`)
-  })
+  }
   if (!tree) return <Loading />
   return (
-    <form className="new-network" onSubmit={submit}>
+    <Form className="new-network" button={t('showEffects')} onCancel={onClose} send={send}>
       <CopyTarget name={network.id} cidr={network.cidr} parent={parentOf(network.id)} autoFocus />
       {offered.map(({ id, cidr, isProposed }) => (
         <OptionalCopyTarget
@@ -103,27 +112,31 @@ export function CopyForm({ network, companions, onClose }: FormProps): ReactNode
         />
       ))}
       {asksForSite && <Field name="site" label={t('newSite')} placeholder={t('noSiteNoVlans')} />}
-      {refusal && (
-        <p className="wrong-word" role="alert">
-          {refusal.message}
-        </p>
-      )}
-      <FormButtons action={t('showEffects')} isBusy={isBusy} onCancel={onClose} />
-    </form>
+    </Form>
   )
 }
 
-type Pair = { readonly from: string; readonly parent?: string | undefined }
+type Pair = { readonly from: string; readonly to?: string; readonly parent?: string | undefined }
 
-/** The node's message about a full parent names a field of the request, which the user has never seen. */
-function explained(error: unknown, pairs: readonly Pair[]): unknown {
+/** Attaches a refusal to the input of the network that it is about, since the node only numbers the pairs. */
+function explained(error: unknown, pairs: readonly Pair[], sources: readonly Source[]): unknown {
   if (!(error instanceof Refusal)) return error
-  const pair = pairs.find((_, index) => error.field === `pairs[${index}].parent`)
-  if (pair?.parent === undefined) return error
+  const { status, field = '', fields, code } = error
+  const index = pairs.findIndex(
+    ({ to }, at) => field.startsWith(`pairs[${at}].`) || (to !== undefined && to === fields.cidr),
+  )
+  const pair = pairs[index]
+  const input = sources[index]?.id
+  if (pair === undefined || input === undefined) return error
+  if (code === 'target-not-empty' && fields.taken === fields.cidr)
+    return new Refusal(status, t('copyTargetExists', { cidr: String(fields.cidr) }), input)
+  if (pair.parent !== undefined && field.endsWith('.parent'))
+    return new Refusal(status, t('copyParentFull', { parent: pair.parent, cidr: pair.from }), input)
+  const label = t('copyTo', { cidr: pair.from })
   return new Refusal(
-    error.status,
-    t('copyParentFull', { parent: pair.parent, cidr: pair.from }),
-    error.field,
+    status,
+    field ? error.message.replace(field, `“${label}”`) : error.message,
+    input,
   )
 }
 

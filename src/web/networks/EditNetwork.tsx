@@ -6,6 +6,7 @@ import { useMayChange } from '../api/rights'
 import type { Api } from '../api/types'
 import { changedValues } from '../parts/customValues'
 import { FieldErrorContext, fieldErrorOf } from '../parts/field-error'
+import { useEdit } from '../parts/useEdit'
 import { FormButtons, useSubmit } from '../ui/Form'
 import { FormPopover } from '../ui/FormPopover'
 import { t } from '../ui/i18n'
@@ -55,7 +56,7 @@ function Forms({ network, onClose }: Props): ReactNode {
     <>
       <div hidden={task !== 'edit'}>
         {details && (
-          <EditForm
+          <NetworkForm
             network={details}
             inTree={network}
             onClose={onClose}
@@ -81,10 +82,9 @@ type EditProps = {
   readonly onDelete: () => void
 }
 
-function EditForm({ network, inTree, onClose, onDelete }: EditProps): ReactNode {
+function NetworkForm({ network, inTree, onClose, onDelete }: EditProps): ReactNode {
   const form = useRef<HTMLFormElement>(null)
-  // Compare with the values from when the form opened, so saving does not revert other users' changes.
-  const [before] = useState(network)
+  const { opened: before, save } = useEdit(network)
   const [{ labels, labelNames }] = useState(inTree)
   const { refusal, isBusy, submit } = useSubmit(async data => {
     const old = textsOf(before)
@@ -98,7 +98,7 @@ function EditForm({ network, inTree, onClose, onDelete }: EditProps): ReactNode 
       ...changesBetween(old, typed, known),
       ...(hasValues && { custom_fields: values }),
     }
-    if (Object.keys(changes).length > 0) await changeNetwork(network, changes)
+    await save(changes, (body, { ifMatch }) => changeNetwork(before, body, ifMatch))
     onClose()
   })
   const fieldError = fieldErrorOf(refusal, form.current)
@@ -112,7 +112,11 @@ function EditForm({ network, inTree, onClose, onDelete }: EditProps): ReactNode 
           hasFocus
         />
       </FieldErrorContext>
-      {refusal && !fieldError && <p className="wrong-word">{refusal.message}</p>}
+      {refusal && !fieldError && (
+        <p className="wrong-word" role="alert">
+          {refusal.message}
+        </p>
+      )}
       <FormButtons action={t('save')} isBusy={isBusy} onCancel={onClose}>
         <Button variant="subtle" className="wrong-word" onClick={onDelete}>
           {t('delete')}

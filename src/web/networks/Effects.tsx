@@ -6,6 +6,7 @@ import { contentsText } from './contents-text'
 import { DeletedContents } from './DeletedContents'
 import { Impact } from './Impact'
 import { shortList } from './short-list'
+import { Transfers } from './Transfers'
 import type { Network } from './tree/tree'
 
 type Props = {
@@ -39,7 +40,11 @@ export function Effects({ effects, network }: Props): ReactNode {
         </p>
       )}
       {effects.contents && <DeletedContents contents={effects.contents} />}
-      {handed && <p>{t('willHandOver', { list: handed })}</p>}
+      {network && effects.transfers ? (
+        <Transfers transfers={effects.transfers} network={network} />
+      ) : (
+        handed && <p>{t('willHandOver', { list: handed })}</p>
+      )}
       <Impact effects={effects} />
       <PreviewWarnings warnings={effects.warnings} />
     </div>

@@ -36,11 +36,12 @@ export async function createNetwork(body: NewNetwork): Promise<Api.Network> {
 export async function changeNetwork(
   { id, cidr }: Api.Network,
   changes: NetworkChanges,
+  ifMatch: number | null,
 ): Promise<void> {
   const action = new Action()
   await call(
     { method: 'PATCH', path: '/api/v1/networks/{id}', params: { id }, body: changes },
-    { action },
+    { action, ifMatch },
   )
   announce(action, t('addressUpdated', { ip: cidr }))
   await refresh()

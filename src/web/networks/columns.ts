@@ -1,21 +1,21 @@
-// The optional columns of the network tree and their widths. `place` is a network's location.
+// The optional columns of the network tree and their widths in px. `place` is a network's location.
 import type { TextKey } from '../ui/i18n'
 import { plainTags } from './labels'
 import { type Network, type NetworkTreeData, networksIn } from './tree/tree'
 
 /** The most useful come first, because a small window leaves out the last ones. */
 export const columns = {
-  free: { title: 'free', width: '98px', isNumber: true },
-  vlan: { title: 'vlan', width: 'minmax(50px, 110px)', isNumber: false },
-  gateway: { title: 'gateway', width: '116px', isNumber: false },
-  site: { title: 'site', width: 'minmax(40px, 130px)', isNumber: false },
-  role: { title: 'role', width: 'minmax(40px, 100px)', isNumber: false },
-  tenant: { title: 'tenant', width: 'minmax(40px, 100px)', isNumber: false },
-  status: { title: 'networkStatus', width: 'minmax(40px, 84px)', isNumber: false },
-  source: { title: 'source', width: 'minmax(40px, 110px)', isNumber: false },
-  place: { title: 'place', width: 'minmax(40px, 70px)', isNumber: false },
-  tags: { title: 'tags', width: 'minmax(40px, 130px)', isNumber: false },
-} as const satisfies { [name: string]: { title: TextKey; width: string; isNumber: boolean } }
+  free: { title: 'free', min: 98, max: 98, isNumber: true },
+  vlan: { title: 'vlan', min: 50, max: 110, isNumber: false },
+  gateway: { title: 'gateway', min: 116, max: 116, isNumber: false },
+  site: { title: 'site', min: 40, max: 130, isNumber: false },
+  role: { title: 'role', min: 40, max: 100, isNumber: false },
+  tenant: { title: 'tenant', min: 40, max: 100, isNumber: false },
+  status: { title: 'networkStatus', min: 40, max: 84, isNumber: false },
+  source: { title: 'source', min: 40, max: 110, isNumber: false },
+  place: { title: 'place', min: 40, max: 70, isNumber: false },
+  tags: { title: 'tags', min: 40, max: 130, isNumber: false },
+} as const satisfies Record<string, { title: TextKey; min: number; max: number; isNumber: boolean }>
 export type Column = keyof typeof columns
 export const allColumns = Object.keys(columns) as Column[]
 
@@ -61,33 +61,69 @@ const MARK_WIDTH = 76
 /** With more optional columns than this, the network and its usage bar give up their spare room. */
 export const ROOMY_COLUMNS_MAX = 4
 
-type Widths = { readonly cidr: number; readonly gateway: number }
+/** In px: an average character of a name, the most that a name may claim, and the gap between columns. */
+const NAME_CHARACTER_WIDTH = 7.6
+const NAME_WIDTH_MAX = 160
+const COLUMN_GAP = 12
+
+/** These tell networks apart, so they get their room before the other optional columns. */
+const namedColumns = ['vlan', 'site'] as const
+type Widths = Readonly<Record<'cidr' | 'gateway' | (typeof namedColumns)[number], number>>
 
 /**
- * What the longest CIDR and gateway need, as an address that is cut looks like its neighbours.
+ * What the longest CIDR, gateway, VLAN and site need, as a value that is cut looks like its neighbours.
  * @param marked the ids of the networks with a DHCP mark
  */
-export function addressWidths({ byId }: NetworkTreeData, marked: ReadonlySet<string>): Widths {
-  let [cidr, gateway] = [0, 0]
+export function contentWidths({ byId }: NetworkTreeData, marked: ReadonlySet<string>): Widths {
+  let cidr = 0
+  let gateway = 0
+  let vlan = 0
+  let site = 0
   for (const { network, depth } of byId.values()) {
     const mark = network.hasDhcp || marked.has(network.id) ? MARK_WIDTH : 0
     cidr = Math.max(cidr, depth * LEVEL_WIDTH + network.cidr.length * CHARACTER_WIDTH + mark)
     gateway = Math.max(gateway, (network.gateway?.length ?? 0) * CHARACTER_WIDTH)
+    vlan = Math.max(vlan, `${network.vlan ?? ''} ${network.vlanName ?? ''}`.length)
+    site = Math.max(site, network.labelNames.site?.length ?? 0)
   }
-  return { cidr: cidr + CONTROLS_WIDTH, gateway }
+  const nameWidth = (length: number): number =>
+    Math.min(NAME_WIDTH_MAX, Math.ceil(length * NAME_CHARACTER_WIDTH))
+  return { cidr: cidr + CONTROLS_WIDTH, gateway, vlan: nameWidth(vlan), site: nameWidth(site) }
 }
+
+/** The least and the greatest width of a column in px, of which the least prevails. null takes the room that is left. */
+type Track = readonly [min: number, max: number | null]
 
 /** The CSS `grid-template-columns` value: network, name and usage, then the chosen columns. */
 export function templateOf(chosen: readonly Column[], isCompact: boolean, widths: Widths): string {
-  const tightCidr = `max(240px, ${widths.cidr}px)`
-  const fullPageColumns =
-    chosen.length > ROOMY_COLUMNS_MAX
-      ? `${tightCidr} minmax(130px, 1fr) minmax(100px, 150px)`
-      : `minmax(max(280px, ${widths.cidr}px), 310px) minmax(150px, 1fr) minmax(140px, 300px)`
-  const fixedColumns = isCompact
-    ? `${tightCidr} minmax(90px, 1fr) minmax(110px, 190px)`
-    : fullPageColumns
-  const widthOf = (name: Column): string =>
-    name === 'gateway' ? `max(${columns.gateway.width}, ${widths.gateway}px)` : columns[name].width
-  return `${fixedColumns} ${chosen.map(widthOf).join(' ')}`
+  const fixed = fixedTracks(chosen.length, isCompact, widths.cidr)
+  const trackOf = (name: Column): Track => {
+    const { min, max } = columns[name]
+    return name === 'gateway' ? [Math.max(min, widths.gateway), min] : [min, max]
+  }
+  const all = [...fixed, ...chosen.map(trackOf)]
+  const needed = all.reduce((sum, [min]) => sum + min + COLUMN_GAP, -COLUMN_GAP)
+  const optional = chosen.map(name => {
+    const named = namedColumns.find(each => each === name)
+    if (named === undefined) return trackText(trackOf(name))
+    const { min, max } = columns[named]
+    // Its text is cut only if the row would otherwise be wider than the window.
+    const share = `${min}px + (100% - ${needed}px) / ${namedColumns.length}`
+    return `minmax(clamp(${min}px, ${share}, ${widths[named]}px), ${Math.max(max, widths[named])}px)`
+  })
+  return [...fixed.map(trackText), ...optional].join(' ')
+}
+
+const trackText = ([min, max]: Track): string =>
+  `minmax(${min}px, ${max === null ? '1fr' : `${max}px`})`
+
+function fixedTracks(optionalCount: number, isCompact: boolean, cidrWidth: number): Track[] {
+  const tightCidr: Track = [Math.max(240, cidrWidth), 240]
+  if (isCompact) return [tightCidr, [90, null], [110, 190]]
+  if (optionalCount > ROOMY_COLUMNS_MAX) return [tightCidr, [130, null], [100, 150]]
+  return [
+    [Math.max(280, cidrWidth), 310],
+    [150, null],
+    [140, 300],
+  ]
 }

@@ -7,7 +7,7 @@ import { numberOrText, splitList, textOf } from '../ui/Form'
 import { t } from '../ui/i18n'
 import { normalizeForSearch } from '../ui/normalize'
 import type { Vlan } from './choices'
-import { type Labels, labelKeys, namedLabelKeys, plainTags } from './labels'
+import { type Labels, namedLabelKeys, plainTags } from './labels'
 
 export type Texts = ReturnType<typeof textsOf>
 type Name = keyof Texts
@@ -53,10 +53,8 @@ const textsInForm = (data: FormData): Texts => ({
 
 /** Only the changed fields, so concurrent edits to other fields are kept. @throws Refusal */
 export function changesBetween(old: Texts, next: Texts, vlans: readonly Vlan[]): object {
-  const sent = new Set(names.filter(name => old[name] !== next[name]))
-  // New tags would replace the labels, which are stored among them.
-  if (sent.has('tags')) for (const key of labelKeys) sent.add(key)
-  return Object.assign({}, ...Array.from(sent, name => fieldsOf(name, next[name], vlans)))
+  const sent = names.filter(name => old[name] !== next[name])
+  return Object.assign({}, ...sent.map(name => fieldsOf(name, next[name], vlans)))
 }
 
 function fieldsOf(name: Name, text: string, vlans: readonly Vlan[]): object {

@@ -35,8 +35,12 @@ export function gradientOf(branch: TreeNode): string {
   return stops.length === 0 ? 'none' : `linear-gradient(90deg, ${stops.join(', ')})`
 }
 
-export const percentText = (percent: number): string =>
-  `${percent > 0 && percent < 1 ? '<1' : Math.floor(percent)} %`
+/** Rounds as the CLI rounds the API's tenths of a per cent: never to 0 % or 100 % unless that is exact. */
+export function percentText(percent: number): string {
+  const tenths = Math.round(percent * 10) / 10
+  if (percent > 0 && tenths < 1) return '<1 %'
+  return `${Math.min(percent < 100 ? 99 : 100, Math.round(tenths))} %`
+}
 
 /** A background layer that marks the network's ranges. */
 export function rangesGradientOf({ ranges, start, end }: Network): string {

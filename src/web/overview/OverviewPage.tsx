@@ -19,6 +19,7 @@ import { NearlyFull } from './NearlyFull'
 import { RecentChanges } from './RecentChanges'
 import { SeenByScans, unsettledIn } from './SeenByScans'
 import { StoppedSources, useStoppedSources } from './StoppedSources'
+import { StoppedWebhooks, useStoppedWebhooks } from './StoppedWebhooks'
 import { TroubledScopes } from './TroubledScopes'
 import { Troubles } from './Troubles'
 
@@ -36,6 +37,7 @@ export function OverviewPage(): ReactNode {
   const hasNetworks = useTreePart({ limit: 1 })?.byId.size !== 0
   const noNetworks = useSession()?.confined ? 'noNetworkAccess' : 'noNetworks'
   const stoppedSources = useStoppedSources()
+  const stoppedWebhooks = useStoppedWebhooks()
   const status = useStatus()
   // Wait for all responses but the status, which a sick cluster gives late or never, so the summary does not change while it is being read.
   if (!scopes || !nearlyFullNetworks || !conflicts || !leases || !reservations || !unsettled)
@@ -57,6 +59,7 @@ export function OverviewPage(): ReactNode {
     { sectionId: 'leases', n: countOf(leases), text: 'leasesExpireSoon' },
     { sectionId: 'conflicts', n: countOf(conflicts), text: 'addressesInConflict' },
     { sectionId: 'sources', n: stoppedSources.length, text: 'sourcesStopped' },
+    { sectionId: 'webhooks', n: stoppedWebhooks.length, text: 'webhooksStopped' },
     {
       sectionId: 'seen',
       n: unsettled.reduce((sum, each) => sum + unsettledIn(each), 0),
@@ -72,15 +75,22 @@ export function OverviewPage(): ReactNode {
       />
       <Notifications />
       <div className="columns">
-        {[attention, scopes, conflicts.rows, nearlyFullNetworks, unsettled, stoppedSources].some(
-          list => list.length > 0,
-        ) && (
+        {[
+          attention,
+          scopes,
+          conflicts.rows,
+          nearlyFullNetworks,
+          unsettled,
+          stoppedSources,
+          stoppedWebhooks,
+        ].some(list => list.length > 0) && (
           <div>
             {!hasOutage && clusterList}
             {scopes.length > 0 && <TroubledScopes scopes={scopes} />}
             {hasOutage && clusterList}
             {conflicts.rows.length > 0 && <Conflicts found={conflicts} />}
             {stoppedSources.length > 0 && <StoppedSources sources={stoppedSources} />}
+            {stoppedWebhooks.length > 0 && <StoppedWebhooks webhooks={stoppedWebhooks} />}
             {unsettled.length > 0 && <SeenByScans networks={unsettled} />}
             {nearlyFullNetworks.length > 0 && <NearlyFull filling={nearlyFullNetworks} />}
           </div>

@@ -30,7 +30,7 @@ export function RecentChanges(): ReactNode {
               {formatTimeOrDay(action.timestamp)}
             </time>
             <span>
-              <b>{action.user}</b>{' '}
+              <b>{actorOf(action)}</b>{' '}
               <Said sentence={sentenceOfAction(action)} path={pageOf(action)} />
             </span>
           </li>
@@ -43,6 +43,11 @@ export function RecentChanges(): ReactNode {
       )}
     </section>
   )
+}
+
+/** A node that joins has no user, so its changes are recorded under the id of its invitation. */
+function actorOf({ user }: Action): string {
+  return /^inv_[\da-f]+$/.test(user) ? t('aNewNode') : user
 }
 
 function isSignIn({ title }: Action): boolean {

@@ -1,7 +1,10 @@
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import { ConfirmByName } from '../parts/ConfirmByName'
-import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
+import { EditForm } from '../parts/EditForm'
+import { Field, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
+import { useLastKnown } from '../parts/useEdit'
+import { useItemToEdit } from '../parts/useItemToEdit'
 import { t } from '../ui/i18n'
 import { navigate } from '../ui/route'
 import {
@@ -21,49 +24,51 @@ type Props = {
 }
 
 export function EditPool({ family, pool, onClose }: Props): ReactNode {
-  // Compare with the pool as it was when the form opened, so saving does not revert other users' changes.
-  const [{ name, description, ...otherFields }] = useState(pool)
-  const strategy = 'cidr' in otherFields ? (otherFields.strategy ?? 'first') : undefined
-  const isVlanPool = 'kind' in otherFields && otherFields.kind === 'vlan'
-  const domain = isVlanPool ? otherFields.admin_value : null
-  const save = async (readField: FieldReader): Promise<void> => {
-    const newDescription = readField('description') || null
-    const chosenStrategy = readField('strategy') as Strategy
-    const newDomain = readField('admin_value') || null
-    const changed = {
-      ...(newDomain !== domain && { admin_value: newDomain }),
-      ...(newDescription !== description && { description: newDescription }),
-      ...(strategy && chosenStrategy !== strategy && { strategy: chosenStrategy }),
-    }
-    if (Object.keys(changed).length > 0) await changePool({ family, name }, changed)
-    onClose()
-  }
+  const { name } = pool
+  const live = useItemToEdit({ path: `/api/v1/${family}-pools/{name}`, params: { name } })
+  const shown = useLastKnown(live, name)
+  const isVlanPool = 'kind' in pool && pool.kind === 'vlan'
+  if (!shown) return null
   return (
     <Panel title={t('editPool', { name })} onClose={onClose}>
-      <Form button={t('save')} onCancel={onClose} send={save}>
-        <Field
-          name="description"
-          label={t('description')}
-          defaultValue={description ?? ''}
-          autoFocus
-        />
-        {isVlanPool && (
-          <Field
-            name="admin_value"
-            label={t('layer2Domain')}
-            description={t('layer2DomainHint')}
-            defaultValue={domain ?? ''}
-          />
+      <EditForm
+        of={live}
+        read={readField => ({
+          description: readField('description') || null,
+          ...(isVlanPool && { admin_value: readField('admin_value') || null }),
+          ...(family === 'ip' && { strategy: readField('strategy') as Strategy }),
+        })}
+        save={(changes, { ifMatch }) => changePool({ family, name }, changes, ifMatch)}
+        onDone={onClose}
+        onCancel={onClose}
+      >
+        {opened => (
+          <>
+            <Field
+              name="description"
+              label={t('description')}
+              defaultValue={opened.description ?? ''}
+              autoFocus
+            />
+            {'kind' in opened && isVlanPool && (
+              <Field
+                name="admin_value"
+                label={t('layer2Domain')}
+                description={t('layer2DomainHint')}
+                defaultValue={opened.admin_value ?? ''}
+              />
+            )}
+            {'cidr' in opened && (
+              <SelectField
+                name="strategy"
+                label={t('strategy')}
+                defaultValue={opened.strategy ?? 'first'}
+                options={strategiesFor(opened.pool_type)}
+              />
+            )}
+          </>
         )}
-        {'cidr' in pool && (
-          <SelectField
-            name="strategy"
-            label={t('strategy')}
-            defaultValue={strategy}
-            options={strategiesFor(pool.pool_type)}
-          />
-        )}
-      </Form>
+      </EditForm>
       <ConfirmByName
         name={name}
         button={t('deletePool')}
@@ -72,7 +77,7 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
             name,
             n: pool.allocated_count,
             range: 'cidr' in pool ? pool.cidr : pool.format_display,
-          }) + ('kind' in pool && pool.kind === 'vlan' ? ` ${t('goesWithVlanPool')}` : '')
+          }) + (isVlanPool ? ` ${t('goesWithVlanPool')}` : '')
         }
         preview={() => wholeDeletionOf(family, name)}
         send={async () => {

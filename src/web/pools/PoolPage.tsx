@@ -18,6 +18,7 @@ import { EditPool } from './EditPool'
 import { withFree } from './free-ranges'
 import {
   type Claim,
+  freeCountOf,
   type IpPool,
   kindNames,
   type NumberPool,
@@ -51,7 +52,8 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
 type Props = { readonly family: PoolRef['family']; readonly pool: IpPool | NumberPool }
 
 function Pool({ family, pool }: Props): ReactNode {
-  const { name, available_count: freeCount } = pool
+  const { name } = pool
+  const freeCount = freeCountOf(pool)
   const endMarker = useRef<HTMLDivElement>(null)
   const [isEditing, setEditing] = useState(false)
   /** A specific number to allocate; empty for the next free one. */
@@ -82,7 +84,7 @@ function Pool({ family, pool }: Props): ReactNode {
       }
     >
       <PoolDetails pool={pool} onEdit={() => setEditing(true)} />
-      {mayAllocate && freeCount > 0 && (
+      {mayAllocate && pool.available_count > 0 && (
         <TakeNext
           family={family}
           pool={pool}

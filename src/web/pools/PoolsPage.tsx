@@ -4,6 +4,7 @@ import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { exportUrl } from '../api/request'
 import { useHasPermission, useReadsAll } from '../api/session'
+import { percentText } from '../networks/usage-bar'
 import { type Column, List } from '../parts/List'
 import { ListFilter } from '../parts/ListFilter'
 import { MissingPanel } from '../parts/Missing'
@@ -19,7 +20,7 @@ import { Loading } from '../ui/Loading'
 import { navigate, type PageProps } from '../ui/route'
 import { NewPool } from './NewPool'
 import { PoolPage } from './PoolPage'
-import { type IpPool, kindNames, type NumberPool, poolsKey } from './pools'
+import { freeCountOf, type IpPool, kindNames, type NumberPool, poolsKey } from './pools'
 import { isNearlyFull, useNumberPools } from './useNumberPools'
 
 /** A table row for either an IP pool or a number pool. */
@@ -133,7 +134,8 @@ function ipRow({
 }
 
 function numberRow(pool: NumberPool): Row {
-  const { name, kind, description, available_count: free, total_values: total } = pool
+  const { name, kind, description, total_values: total } = pool
+  const free = Number(freeCountOf(pool))
   const to = `pools/number/${encodeURIComponent(name)}`
   return { to, name, kind: t(kindNames[kind]), range: rangeOf(pool), description, free, total }
 }
@@ -147,12 +149,6 @@ export function rangeOf({
 }: NumberPool): string {
   const range = `${range_start}–${range_end}`
   return adminValue && (kind === 'rt' || kind === 'rd') ? `${adminValue}:${range}` : range
-}
-
-/** Returns "<1 %" rather than rounding a non-zero percentage down to 0. */
-function percentOf(part: number, total: number): string {
-  const percent = (100 * part) / total
-  return `${percent > 0 && percent < 1 ? '<1' : Math.floor(percent)} %`
 }
 
 const columns = (): Column<Row>[] => [
@@ -172,7 +168,7 @@ const columns = (): Column<Row>[] => [
     cellClass: 'right num',
     cell: row => (
       <span className={isNearlyFull(row) ? 'soon-word' : ''}>
-        {percentOf(row.total - row.free, row.total)}
+        {percentText((100 * (row.total - row.free)) / row.total)}
       </span>
     ),
   },

@@ -46,7 +46,8 @@ export function TakeNext({
     },
     family === 'ip',
   )
-  const next = 'cidr' in pool ? nextBlock?.cidr : requestedValue || pool.next_free
+  const value = 'kind' in pool ? fullValue(pool, requestedValue) : ''
+  const next = 'cidr' in pool ? nextBlock?.cidr : value || pool.next_free
   const send = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
     const hours = Number(readField('ttl_hours'))
     await allocate(
@@ -55,7 +56,7 @@ export function TakeNext({
         allocated_to: readField('allocated_to') || null,
         ...(lengths.length > 0 && { prefix_length: Number(length) }),
         ...(hours > 0 && { ttl_hours: hours }),
-        ...(requestedValue && { value: requestedValue }),
+        ...(value && { value }),
         ...(readField('name') && { name: readField('name') }),
         ...(readField('holder') && { holder: readField('holder') }),
       },
@@ -93,6 +94,7 @@ export function TakeNext({
             name="value"
             label={t('number')}
             placeholder={pool.next_free ?? ''}
+            required={pool.next_free === null}
             value={requestedValue}
             onChange={event => onRequestValue(event.currentTarget.value.trim())}
             classNames={{ input: 'mono' }}
@@ -105,9 +107,16 @@ export function TakeNext({
   )
 }
 
-/** The prefix lengths of all blocks smaller than the pool. */
+/** A route target or distinguisher may be typed without the part that all values of its pool share. */
+function fullValue({ kind, admin_value: administrator }: NumberPool, typed: string): string {
+  const isShort = (kind === 'rt' || kind === 'rd') && /^\d+$/.test(typed)
+  return isShort ? `${administrator}:${typed}` : typed
+}
+
+/** The prefix lengths of all blocks smaller than the pool, or the pool's own if it is a single address. */
 function lengthsIn(cidr: string): number[] {
   const poolLength = Number(cidr.split('/')[1])
   const longest = cidr.includes(':') ? 128 : 32
+  if (poolLength === longest) return [longest]
   return Array.from({ length: longest - poolLength }, (_, index) => poolLength + 1 + index)
 }

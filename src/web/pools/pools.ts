@@ -18,6 +18,10 @@ export type Strategy = keyof typeof strategyNames
 export type NumberKind = NumberPool['kind']
 export type NumberPool = Api.NumberPool
 
+/** How many values the pool can still hand out unasked. It skips the VLAN ids that networks use without a VLAN. */
+export const freeCountOf = (pool: IpPool | NumberPool): number | bigint =>
+  'kind' in pool ? pool.available_count - (pool.bare_count ?? 0) : pool.available_count
+
 /** One allocation from a pool. */
 export type Claim = Pick<
   Api.NumberClaim,
@@ -144,6 +148,7 @@ export type PoolFields = {
 export async function changePool(
   { family, name }: PoolRef,
   changed: Partial<PoolFields>,
+  ifMatch: number | null,
 ): Promise<void> {
   const outdated = openWarnings
     .get()
@@ -154,7 +159,7 @@ export async function changePool(
   const action = new Action()
   await call(
     { method: 'PATCH', path: `/api/v1/${family}-pools/{name}`, params: { name }, body: changed },
-    { action },
+    { action, ifMatch },
   )
   if ('admin_value' in changed)
     openWarnings.set(openWarnings.get().filter(one => !outdated.includes(one)))

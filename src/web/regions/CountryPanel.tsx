@@ -1,6 +1,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useRef, useState } from 'react'
 import { useHasPermission } from '../api/session'
+import { percentText } from '../networks/usage-bar'
 import { ActionButton } from '../parts/ActionButton'
 import { Field, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
@@ -8,7 +9,7 @@ import { useData } from '../parts/useData'
 import { LinkMaker } from '../sharing/LinkMaker'
 import { t } from '../ui/i18n'
 import { Link } from '../ui/Link'
-import { CountryForm } from './CountryForm'
+import { EditCountry } from './CountryForm'
 import { ReservedRegions } from './ReservedRegions'
 import { type Country, countriesKey, createRegion, reserveRegion } from './regions'
 import { UsageAlert } from './UsageAlert'
@@ -32,7 +33,7 @@ export function CountryPanel({ country, onClose }: Props): ReactNode {
   )?.summary
   const total = regions?.pagination.total_count ?? 0
   const shown = regions?.results ?? []
-  if (isEditing) return <CountryForm country={country} onClose={() => setEditing(false)} />
+  if (isEditing) return <EditCountry country={country} onClose={() => setEditing(false)} />
   return (
     <Panel title={name} onClose={onClose}>
       {mayCreate && country.remaining_capacity > 0 && <NextRegion code={code} />}
@@ -45,7 +46,7 @@ export function CountryPanel({ country, onClose }: Props): ReactNode {
               {cidr}
             </Link>
             <span className="cut grow">{region_name}</span>
-            <span className="num quiet">{Math.round(utilization)} %</span>
+            <span className="num quiet">{percentText(utilization)}</span>
           </li>
         ))}
       </ul>

@@ -13,7 +13,7 @@ import { formatCount, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { Loading } from '../ui/Loading'
 import { navigate, type PageProps } from '../ui/route'
-import { CountryForm } from './CountryForm'
+import { NewCountry } from './CountryForm'
 import { CountryPanel } from './CountryPanel'
 import { RegionPanel } from './RegionPanel'
 import { type Country, countriesKey } from './regions'
@@ -53,7 +53,7 @@ function Countries({ picked }: { readonly picked: string }): ReactNode {
         region ? (
           <RegionPanel key={region} id={region} onClose={() => navigate(`places/${code}`)} />
         ) : code === 'new' ? (
-          mayCreate && <CountryForm onClose={() => navigate('places')} />
+          mayCreate && <NewCountry onClose={() => navigate('places')} />
         ) : country ? (
           <CountryPanel key={code} country={country} onClose={() => navigate('places')} />
         ) : (

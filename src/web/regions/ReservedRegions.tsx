@@ -7,6 +7,7 @@ import { useAllPages } from '../parts/useAllPages'
 import { t } from '../ui/i18n'
 import {
   type Country,
+  cancellationOf,
   cancelReservation,
   convertReservation,
   countriesKey,
@@ -72,6 +73,7 @@ function ReservationItem({ reserved }: { readonly reserved: RegionReservation })
           <AskFirst
             label={t('release')}
             question={t('askReleaseAll', { addresses: reserved.reserved_address })}
+            preview={() => cancellationOf(reserved)}
             work={() => cancelReservation(reserved)}
           />
         </div>

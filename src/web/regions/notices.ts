@@ -51,11 +51,14 @@ export function useUnreadNotifications(isEnabled = true): Api.UnreadNotification
 }
 
 export async function markRead({ notification_id: id }: UserNotification): Promise<void> {
-  await call({
-    method: 'PATCH',
-    path: '/ipam/notifications/{id}',
-    params: { id },
-    body: { is_read: true },
-  })
+  await call(
+    {
+      method: 'PATCH',
+      path: '/ipam/notifications/{id}',
+      params: { id },
+      body: { is_read: true },
+    },
+    { ifMatch: null },
+  )
   await queryClient.invalidateQueries({ queryKey: notificationsKey })
 }

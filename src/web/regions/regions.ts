@@ -4,6 +4,7 @@
 import { Action } from '../api/action'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Request } from '../api/request'
 import type { Api } from '../api/types'
 import { announce } from '../parts/announce'
 import { liveQueryKey } from '../parts/useData'
@@ -40,7 +41,11 @@ export type RegionFields = {
  * @param changed only the fields that changed
  * @throws Refusal
  */
-export async function changeRegion(region: Region, changed: Partial<RegionFields>): Promise<void> {
+export async function changeRegion(
+  region: Region,
+  changed: Partial<RegionFields>,
+  ifMatch: number | null,
+): Promise<void> {
   const action = new Action()
   await call(
     {
@@ -49,21 +54,27 @@ export async function changeRegion(region: Region, changed: Partial<RegionFields
       params: { id: region.region_id },
       body: changed,
     },
-    { action },
+    { action, ifMatch },
   )
   announce(action, t('addressUpdated', { ip: region.cidr }))
   await refresh()
 }
 
-/** Releases every address in the region and cannot be undone. @param reason recorded in history */
-export async function retireRegion({ region_id: id, cidr }: Region, reason: string): Promise<void> {
-  await call({
-    method: 'DELETE',
-    path: '/ipam/regions/{id}',
-    params: { id },
-    query: { cascade: true, reason },
-  })
-  showNotice(t('networkDeleted', { cidr }))
+/** @param reason recorded in history */
+export const retirementOf = (
+  { region_id: id }: Region,
+  reason: string,
+): Request<'DELETE', '/ipam/regions/{id}'> => ({
+  method: 'DELETE',
+  path: '/ipam/regions/{id}',
+  params: { id },
+  query: { cascade: true, reason },
+})
+
+/** Releases every address in the region and cannot be undone. */
+export async function retireRegion(region: Region, reason: string): Promise<void> {
+  await call(retirementOf(region, reason))
+  showNotice(t('networkDeleted', { cidr: region.cidr }))
   await refresh()
 }
 
@@ -98,10 +109,17 @@ export async function convertReservation(
   await refresh()
 }
 
+export const cancellationOf = ({
+  reservation_id: id,
+}: RegionReservation): Request<'DELETE', '/ipam/reservations/{id}'> => ({
+  method: 'DELETE',
+  path: '/ipam/reservations/{id}',
+  params: { id },
+})
+
 export async function cancelReservation(reserved: RegionReservation): Promise<void> {
-  const { reservation_id: id, reserved_address: cidr } = reserved
   const action = new Action()
-  await call({ method: 'DELETE', path: '/ipam/reservations/{id}', params: { id } }, { action })
-  announce(action, t('addressReleased', { ip: cidr }))
+  await call(cancellationOf(reserved), { action })
+  announce(action, t('addressReleased', { ip: reserved.reserved_address }))
   await refresh()
 }

@@ -3,6 +3,7 @@ import { may, useMayChange } from '../api/rights'
 import { useSession } from '../api/session'
 import { ChoiceSearch } from '../parts/ChoiceSearch'
 import { Confirm } from '../parts/Confirm'
+import { EditForm } from '../parts/EditForm'
 import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { HolderSection } from '../parts/Holders'
 import { Panel } from '../parts/Page'
@@ -26,12 +27,15 @@ const fieldsOf = (readField: FieldReader) => ({
   description: readField('description') || null,
 })
 
-type Props = { readonly vlan: Vlan; readonly onClose: () => void }
+type Props = {
+  readonly vlan: Vlan
+  /** Whether it has been released since the panel opened. */
+  readonly isGone: boolean
+  readonly onClose: () => void
+}
 
-export function VlanPanel({ vlan, onClose }: Props): ReactNode {
+export function VlanPanel({ vlan, isGone, onClose }: Props): ReactNode {
   const mayChange = useMayChange(vlan.id)
-  // As it was when the form opened, so that saving does not revert other users' changes.
-  const [before] = useState(vlan)
   return (
     <Panel title={titleOf(vlan)} onClose={onClose}>
       <p className="way">
@@ -45,25 +49,28 @@ export function VlanPanel({ vlan, onClose }: Props): ReactNode {
         place={{ pool: vlan.pool_name }}
       />
       {mayChange ? (
-        <Form
-          button={t('save')}
+        <EditForm
+          of={isGone ? null : vlan}
+          read={fieldsOf}
+          save={(changes, { opened, ifMatch }) => changeVlan(opened, changes, ifMatch)}
+          onDone={onClose}
           onCancel={onClose}
-          send={async readField => {
-            await changeVlan(before, fieldsOf(readField))
-            onClose()
-          }}
         >
-          <Field name="name" label={t('name')} defaultValue={before.name ?? ''} autoFocus />
-          <Field
-            name="description"
-            label={t('description')}
-            defaultValue={before.description ?? ''}
-          />
-        </Form>
+          {opened => (
+            <>
+              <Field name="name" label={t('name')} defaultValue={opened.name ?? ''} autoFocus />
+              <Field
+                name="description"
+                label={t('description')}
+                defaultValue={opened.description ?? ''}
+              />
+            </>
+          )}
+        </EditForm>
       ) : (
         <p>{vlan.description}</p>
       )}
-      {mayChange && (
+      {mayChange && !isGone && (
         <Confirm
           button={t('release')}
           preview={() => vlanReleaseOf(vlan)}

@@ -10,6 +10,7 @@ import { MissingPanel } from '../parts/Missing'
 import { SummaryPage } from '../parts/Page'
 import { useSearchText } from '../parts/search-text'
 import { useData, usePart } from '../parts/useData'
+import { useLastKnown } from '../parts/useEdit'
 import { usePagedList } from '../parts/usePagedList'
 import { Icon } from '../ui/Icon'
 import { t } from '../ui/i18n'
@@ -50,18 +51,19 @@ export function VlansPage({ subpath }: PageProps): ReactNode {
   const rows = pages?.flatMap(page => rowsOf(page.rows)) ?? []
   const found = rows.filter(row => matches(row, filter))
   const totals = counted?.totals
+  const listed = rows.find(({ vlan }) => vlan?.id === subpath)?.vlan
+  const selected = listed ?? named?.vlans.find(({ id }) => id === subpath)
+  const shown = useLastKnown(selected, subpath)
   if (!pages || !totals || !anyPool || !ownPools) return <Loading />
   const hasRows = totals.vlans + totals.bare_numbers > 0
   const urlOf = (id: string): string =>
     `vlans${id && `/${id}`}${filter && `?${new URLSearchParams({ q: filter })}`}`
   const close = (): void => navigate(urlOf(''))
-  const listed = rows.find(({ vlan }) => vlan?.id === subpath)?.vlan
-  const selected = listed ?? named?.vlans.find(({ id }) => id === subpath)
   const panel =
     subpath === 'new' ? (
       mayAdd && <NewVlan onClose={close} />
-    ) : selected ? (
-      <VlanPanel key={subpath} vlan={selected} onClose={close} />
+    ) : shown ? (
+      <VlanPanel key={subpath} vlan={shown} isGone={!selected} onClose={close} />
     ) : (
       named && <MissingPanel list={urlOf('')} />
     )

@@ -76,17 +76,20 @@ export async function takeVlan(pool: string, value: string | null, fields: Field
 }
 
 /** @throws Refusal, also if somebody else has changed it since */
-export async function changeVlan(before: Vlan, fields: Fields): Promise<void> {
-  const { pool_name: name, value, revision } = before
+export async function changeVlan(
+  { pool_name: name, value }: Vlan,
+  changes: Partial<Fields>,
+  ifMatch: number | null,
+): Promise<void> {
   const action = new Action()
   const after = await call(
     {
       method: 'POST',
       path: '/api/v1/number-pools/{name}/update',
       params: { name },
-      body: { value, revision, ...fields },
+      body: { value, ...changes },
     },
-    { action },
+    { action, ifMatch },
   )
   await refresh()
   announce(action, t('itemSaved', { name: titleOf(after) }))

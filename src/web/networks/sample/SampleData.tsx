@@ -6,14 +6,14 @@ import { t } from '../../ui/i18n'
 import { showError } from '../../ui/Notice'
 import { type Block, contains, parseBlock } from '../cidr'
 import type { NetworkTreeData } from '../tree/tree'
-import { BLOCKS, sampleOf } from './sample-plan'
+import { BLOCKS, isSample } from './sample-plan'
 
 const RemoveSampleForm = lazy(async () => ({
   default: (await import('./RemoveSampleForm')).RemoveSampleForm,
 }))
 
 const hasSample = ({ byId }: NetworkTreeData): boolean =>
-  [...byId.values()].some(({ network }) => sampleOf(network))
+  [...byId.values()].some(({ network }) => isSample(network))
 
 const overlapsSample = (network: Block): boolean =>
   BLOCKS.flatMap(cidr => parseBlock(cidr) ?? []).some(

@@ -1,5 +1,6 @@
 // Describes the sample data. Adding and removing it both follow this description.
 import type { Body } from '../../api/request'
+import { contains, parseBlock } from '../cidr'
 
 /** The sample is in the default VRF, because DHCP scopes and pools exist only there. */
 export const VRF = 'default'
@@ -56,12 +57,26 @@ export const sampleNetworks: readonly SampleNetwork[] = [
   ...sites.flatMap(siteNetworks),
 ]
 
-type Known = { readonly vrf: string; readonly cidr: string; readonly tags: readonly string[] }
+type Known = {
+  readonly vrf: string
+  readonly cidr: string
+  readonly tags: readonly string[]
+  /** Its description. */
+  readonly name: string | null
+}
 
-/** What the sample put into a network, or undefined if the network is the user's. A copy keeps the tag, but not the prefix. */
-export function sampleOf({ vrf, cidr, tags }: Known): SampleNetwork | undefined {
-  if (vrf !== VRF || !tags.includes(TAG)) return undefined
-  return sampleNetworks.find(({ fields }) => fields.cidr === cidr)
+/**
+ * Whether the network is one of the sample's, or was made from one by a resize, split or merge. A copy keeps the tag
+ * too, but it overlaps no sample subnet, and no container of the same name.
+ */
+export function isSample({ vrf, cidr, tags, name }: Known): boolean {
+  const block = vrf === VRF && tags.includes(TAG) && parseBlock(cidr)
+  if (!block) return false
+  return sampleNetworks.some(({ fields }) => {
+    const original = parseBlock(fields.cidr ?? '')
+    if (!original || !(contains(original, block) || contains(block, original))) return false
+    return fields.status !== 'container' || fields.cidr === cidr || fields.description === name
+  })
 }
 
 function container(cidr: string, description: string, site?: string): SampleNetwork {

@@ -7,12 +7,13 @@ import { readWholeList } from '../../parts/useData'
 import { applyInBatches, type Step } from './sample'
 import {
   BLOCKS,
+  isSample,
   LINK_POOL,
   MARK,
   RANGE_NAME,
   RECORDS,
   RESERVATION_REASON,
-  sampleOf,
+  sampleNetworks,
   TAG,
   VLAN_POOL,
   VRF,
@@ -28,6 +29,15 @@ export type Removal = {
   readonly deletions: ((action: Action) => Promise<unknown>)[]
 }
 
+// A host may have been moved, and a network split, so the sample's entries are looked for in all its networks.
+const hostKey = (ip: string, hostname: string | null): string => `${ip.includes(':')} ${hostname}`
+const sampleHosts = new Set(
+  sampleNetworks.flatMap(({ hosts = [] }) => hosts.map(host => hostKey(host.ip, host.hostname))),
+)
+const sampleReserved = new Set(sampleNetworks.flatMap(({ reserved = [] }) => reserved))
+const sampleRangeStarts = new Set(sampleNetworks.flatMap(({ range }) => range?.first ?? []))
+const scopeRangeStart = sampleNetworks.find(({ scopeDnsServer }) => scopeDnsServer)?.range?.first
+
 const readAllocations = (networkId: string): Promise<Api.Allocation[]> =>
   readWholeList({ path: '/api/v1/allocations', query: { network_id: networkId } })
 
@@ -42,7 +52,7 @@ const fullNameOf = (name: string): string => (name === '@' ? ZONE.name : `${name
 export async function planRemoval(): Promise<Removal> {
   const removal: Removal = { obstacles: [], deletions: [] }
   const tagged = await readWholeList({ path: '/api/v1/networks/tree', query: { q: TAG } })
-  const networks = tagged.filter(sampleOf)
+  const networks = tagged.filter(network => isSample({ ...network, name: network.description }))
   const ids = new Set(networks.map(({ id }) => id))
   await addZone(removal)
   await addVlanPool(removal, ids)
@@ -128,32 +138,33 @@ async function addNetwork(
   reservations: readonly Api.Reservation[],
 ): Promise<void> {
   const { id, cidr, ranges = [] } = network
-  const sample = sampleOf(network)
   const params = { id }
   const to = `networks/${id}`
   if (network.dhcp) {
     const scope = await call({ method: 'GET', path: '/api/v1/networks/{id}/dhcp', params })
     // A scope that somebody has enabled may be serving real clients.
-    if (scope.enabled || !sample?.scopeDnsServer) obstacles.push(obstacle(to, 'DHCP', cidr))
+    if (scope.enabled || !ranges.some(({ first }) => first === scopeRangeStart))
+      obstacles.push(obstacle(to, 'DHCP', cidr))
     deletions.push(action =>
       call({ method: 'DELETE', path: '/api/v1/networks/{id}/dhcp', params }, { action }),
     )
   }
   const steps: Step[] = []
   for (const host of await readAllocations(id)) {
-    if (!sample?.hosts?.some(({ ip, hostname }) => ip === host.ip && hostname === host.hostname))
+    if (!sampleHosts.has(hostKey(host.ip, host.hostname)))
       obstacles.push(obstacle(`${to}?a=${host.ip}`, host.ip, host.hostname))
     steps.push({ release: { id: host.id } })
   }
   for (const range of ranges) {
-    if (range.name !== RANGE_NAME || range.first !== sample?.range?.first)
+    if (range.name !== RANGE_NAME || !sampleRangeStarts.has(range.first))
       obstacles.push(obstacle(to, `${range.first} – ${range.last}`, range.name))
     steps.push({ delete_range: { id: range.id } })
   }
   deletions.push(action => applyInBatches(action, steps))
   for (const reservation of reservations.filter(({ network_id }) => network_id === id)) {
     const { ip, reason } = reservation
-    if (reason !== RESERVATION_REASON || !sample?.reserved?.includes(ip))
+    const isSamples = reason === RESERVATION_REASON && sampleReserved.has(ip)
+    if (!isSamples && !reservation.former_gateway)
       obstacles.push(obstacle(`${to}?a=${ip}`, reservation.cidr ?? ip, reason))
     deletions.push(action =>
       call(

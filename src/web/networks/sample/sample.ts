@@ -101,7 +101,7 @@ async function createNetwork(
       params: { id: network_id },
       body: { enabled: false, ranges: [rangeId], dns_servers: [scopeDnsServer], domain: ZONE.name },
     },
-    { action },
+    { action, ifMatch: null },
   )
 }
 

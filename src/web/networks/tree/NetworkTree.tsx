@@ -18,7 +18,7 @@ import { useFocusSoon } from '../../parts/useFocusSoon'
 import { t } from '../../ui/i18n'
 import { useQueryParam } from '../../ui/route'
 import { useScreen } from '../../ui/screen'
-import { addressWidths, columns, ROOMY_COLUMNS_MAX, templateOf } from '../columns'
+import { columns, contentWidths, ROOMY_COLUMNS_MAX, templateOf } from '../columns'
 import { NoMatches } from '../NoMatches'
 import { initialFolding, withRow } from './folding'
 import { TreeBar } from './TreeBar'
@@ -49,6 +49,10 @@ export function NetworkTree({ tree }: { readonly tree: OpenTree }): ReactNode {
   // Deferred, so filtering the list does not delay typing.
   const deferredFilter = useDeferredValue(filter)
   const { rows, source, found, showMore, openFirst } = useTreeRows(tree, deferredFilter, withFree)
+  const listedIds = useMemo(
+    () => rows.flatMap(row => (row.kind === 'network' ? row.branch.network.id : [])),
+    [rows],
+  )
   const scroller = useRef<HTMLDivElement>(null)
   const virtualizer = useVirtualizer({
     count: rows.length,
@@ -114,7 +118,7 @@ export function NetworkTree({ tree }: { readonly tree: OpenTree }): ReactNode {
   const shownColumns = columnChoice.shown
   const scopes = useMarkedScopes(rows, virtualizer.range)
   const widths = useMemo(
-    () => addressWidths(source, new Set(scopes?.map(({ network_id: id }) => id))),
+    () => contentWidths(source, new Set(scopes?.map(({ network_id: id }) => id))),
     [source, scopes],
   )
   const gridTemplate = isPhone ? '1fr auto' : templateOf(shownColumns, isCompact, widths)
@@ -183,7 +187,7 @@ export function NetworkTree({ tree }: { readonly tree: OpenTree }): ReactNode {
         {showMore && <ShowMore onClick={showMore} />}
         {rows.length === 0 && <NoMatches filter={filter} onClear={() => setFilter('')} />}
       </div>
-      <SelectionBar kind="network" />
+      <SelectionBar kind="network" listing={{ filter: deferredFilter, ids: listedIds }} />
     </section>
   )
 }
