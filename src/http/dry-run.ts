@@ -21,7 +21,9 @@ export async function answerUnderDryRunPrefix(
     const own = await answerOf(route, call, input)
     if (route.previewable === 'answers' && own !== null) answer = own
   }
-  if (route.previewable) await dryRun(call.access, handle)
-  else if (!route.paths.includes(PROBE_PATH)) throw new ServiceRefused({ code: 'no-dry-run' })
-  return answer
+  if (!route.previewable && !route.paths.includes(PROBE_PATH))
+    throw new ServiceRefused({ code: 'no-dry-run' })
+  const result = route.previewable ? await dryRun(call.access, handle) : null
+  const fields = result && route.previewFields?.(call, result, input.body)
+  return fields ? { status: 200, body: JSON.stringify({ dry_run: true, ...fields }) } : answer
 }

@@ -1,6 +1,7 @@
 // Declarative route definitions: path, inputs and responses. They drive validation and the OpenAPI document.
+
 import type { Static, TObject, TProperties, TSchema } from '@sinclair/typebox'
-import type { Permission as LedgerPermission } from '../ledger/index.js'
+import type { Permission as LedgerPermission, Result } from '../ledger/index.js'
 import { activities, type UuidKind } from '../lib/index.js'
 import type { Call } from './call.js'
 import type { AnswerHeader, RequestHeader } from './header-table.js'
@@ -138,6 +139,8 @@ type RouteMetadata = {
    * `access.rehearsal` is set, and its own answer is sent.
    */
   readonly previewable?: true | 'answers'
+  /** What the answer under `/dry-run` says about the result that the command would have. */
+  readonly previewFields?: (call: Call, result: Result, body: unknown) => object
   /** Accepts If-Match. */
   readonly conditional?: boolean
   /**

@@ -11,6 +11,7 @@ import {
   type NetworkEffects,
   type Outcome,
   type Refusal,
+  type Result,
   type Warning,
 } from '../ledger/index.js'
 import { assert } from '../lib/index.js'
@@ -38,9 +39,13 @@ type Extras = Pick<PreviewQuestion, 'effectsOf' | 'contentsOf' | 'following'>
 /** Unwinds a write whose command would be accepted, since the code after it expects to find the change. */
 class Accepted extends Error {}
 
-/** Runs `write` up to its first accepted command, and leaves the warnings in `access`. @throws as `write` would */
-export async function dryRun(access: Access, write: () => unknown): Promise<void> {
-  await untilAccepted(access, write, () => ({}))
+/**
+ * Runs `write` up to its first accepted command, and leaves the warnings in `access`.
+ * @returns the result that this command would have; null if there is no such command @throws as `write` would
+ */
+export async function dryRun(access: Access, write: () => unknown): Promise<Result | null> {
+  const accepted = await untilAccepted(access, write, () => ({}))
+  return accepted?.outcome.ok ? accepted.outcome.result : null
 }
 
 /** Like `dryRun`, for a `write` that submits a deletion. @returns what it would delete @throws as `write` would */

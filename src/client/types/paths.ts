@@ -729,6 +729,8 @@ export type Paths = {
         readonly ip?: string | undefined
         readonly vrf?: string | undefined
         readonly conflict?: boolean | undefined
+        readonly ids?: string | undefined
+        readonly other_family_of?: string | undefined
         readonly hostname?: string | undefined
         readonly hostname_contains?: string | undefined
         readonly tag?: string | undefined
@@ -2638,6 +2640,7 @@ export type Paths = {
     }
     GET: {
       query?: {
+        readonly ids?: string | undefined
         readonly sort?: 'expires_at' | undefined
         readonly expires_before?: string | undefined
         readonly limit?: number | undefined

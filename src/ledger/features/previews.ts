@@ -59,6 +59,7 @@ type FirstCheck<Checked> = (context: CommandContext, command: Checked) => object
 export const PREVIEWS: ReadonlySet<string> = new Set([
   ...([
     'transaction',
+    'bulk',
     'network.split',
     'network.delete-with-contents',
     'site.delete',

@@ -10,6 +10,7 @@ import type { Call } from '../../../call.js'
 import { createdOrRepeatedStatus, isRepeated, REPEATED } from '../../../commands/holder-fields.js'
 import { expectAllocation, submit } from '../../../commands/submit.js'
 import { expiryListParameters } from '../../../lists/expiry-lists.js'
+import { answerListedIds, idsParameter } from '../../../lists/listed-ids.js'
 import { answerSlowList, pageParameters } from '../../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../../options.js'
 import { formatId, networkIdFilter, notFound, requireId } from '../../../request/ids.js'
@@ -32,8 +33,9 @@ import { listExpiringOrConflicting } from './allocation-selections.js'
 import { bulkCommand, presentBulk } from './allocation-steps.js'
 import { hostParameters, isSearch, listFound } from './found-allocations.js'
 import { allocationsAt } from './lookups.js'
+import { previewOfBulk, previewOfMove } from './move-previews.js'
 import { refuseAmbiguousAddresses, refuseAmbiguousSteps } from './omitted-vrf.js'
-import { submitForHosts } from './other-family.js'
+import { otherAddressJson, submitForHosts } from './other-family.js'
 
 const tag = 'Allocations'
 
@@ -46,6 +48,7 @@ const createAllocation = defineRoute({
   description:
     'Allocates the lowest free address, `count` consecutive ones, the address `ip`, the range `ip` to `end_ip`, or the lowest free block of `prefix_length`. With `range_id`, the lowest free address of that range. With `ip` alone, the network is found. With `network_ids` or `network_filter`, the first network that has room is taken.',
   permission: 'allocate',
+  previewable: true,
   scoped: true,
   body: schemas.NewAllocation,
   example: { network_id: 'net-1', hostname: 'web-1' },
@@ -147,6 +150,7 @@ const moveAllocation = defineRoute({
   previewable: true,
   scoped: true,
   conditional: true,
+  previewFields: previewOfMove,
   body: schemas.HostMove,
   example: { network_id: 'net-1' },
   links: {
@@ -240,6 +244,8 @@ const listAllocations = defineRoute({
     conflict: Type.Optional(
       Type.Boolean({ description: 'true: only those that were seen with several MAC addresses.' }),
     ),
+    ids: idsParameter('Only these, current or past.', 'alloc-1'),
+    other_family_of: idsParameter("Only these hosts' addresses of the other family.", 'alloc-1'),
     ...hostParameters,
     ...labelParameters,
     ...expiryListParameters,
@@ -247,6 +253,13 @@ const listAllocations = defineRoute({
   }),
   answers: { 200: { description: 'Allocations.', schema: listOf(views.Allocation.schema) } },
   handle: async (call, { query }) => {
+    const entity = 'Allocation'
+    if (query.ids !== undefined)
+      return answerListedIds(call, query, { name: 'ids', entity, render: id => jsonOf(call, id) })
+    if (query.other_family_of !== undefined) {
+      const render = (id: number): string | null => otherAddressJson(call, id)
+      return answerListedIds(call, query, { name: 'other_family_of', entity, render })
+    }
     const networkId = networkIdFilter(query.network_id)
     if (isSearch(query)) return listFound(call, query)
     if (query.sort !== undefined || query.expires_before !== undefined || query.conflict === true)
@@ -281,6 +294,7 @@ const bulk = defineRoute({
   permission: 'allocate',
   previewable: true,
   scoped: true,
+  previewFields: previewOfBulk,
   body: schemas.Bulk,
   example: {
     steps: [
@@ -303,6 +317,11 @@ const bulk = defineRoute({
     return { status: onlyRepeats ? 200 : 201, body: presentBulk(result, call.view.reads), headers }
   },
 })
+
+function jsonOf({ view: { reads } }: Call, id: number): string | null {
+  const allocation = reads.allocation(id)
+  return allocation && views.Allocation.toJson(allocation, reads)
+}
 
 function allocationAnswer(
   call: Call,

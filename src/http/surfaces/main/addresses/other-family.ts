@@ -40,10 +40,17 @@ const otherAddress = defineRoute({
     const { reads } = call.view
     const text = call.param('id')
     const host = reads.allocation(requireId('Allocation', text)) ?? notFound('Allocation', text)
-    const other = otherAddressOf(host, reads, hostNameRuleOf(call))
-    return { status: 200, body: `[${other === null ? '' : views.Allocation.toJson(other, reads)}]` }
+    return { status: 200, body: `[${otherAddressJson(call, host.id) ?? ''}]` }
   },
 })
+
+/** null if there is no such host, or it has no address of the other family. */
+export function otherAddressJson(call: Call, id: number): string | null {
+  const { reads } = call.view
+  const host = reads.allocation(id)
+  const other = host && otherAddressOf(host, reads, hostNameRuleOf(call))
+  return other && views.Allocation.toJson(other, reads)
+}
 
 const cursors = new KeyCursors<[networkId: number]>('other-family', [0])
 

@@ -4,8 +4,10 @@ import {
   type Command,
   DEFAULT_VRF_NAME,
   formatAddress,
+  intersectRanges,
   type Range as Row,
   type StepReference,
+  usableRange,
 } from '../../../../ledger/index.js'
 import type { Reads } from '../../../../service/index.js'
 import { invalidValueError } from '../../../answer/api-error.js'
@@ -38,8 +40,11 @@ export const Range = view<Row, Reads>('Range', {
   description: [stringOrNull, ({ description }) => description],
   tags: [Type.Array(Type.String()), ({ tags }) => tags],
   custom_fields: [customFieldsResponse, ({ customFields }) => customFields],
-  size: [figure('Its addresses.'), sizeOf],
-  used: [figure('Those it cannot hand out.'), (row, reads) => sizeOf(row) - freeOf(row, reads)],
+  size: [figure('Its addresses, without the network and broadcast address.'), sizeOf],
+  used: [
+    figure('Those it cannot hand out.'),
+    (row, reads) => sizeOf(row, reads) - freeOf(row, reads),
+  ],
   free: [figure('Those it can hand out.'), freeOf],
   next_ip: [
     Type.String({ nullable: true, readOnly: true, description: 'The address it hands out next.' }),
@@ -54,8 +59,11 @@ export const Range = view<Row, Reads>('Range', {
   outside: outsideField,
 })
 
-function sizeOf({ first, last }: Row): bigint {
-  return last - first + 1n
+function sizeOf(range: Row, reads: Reads): bigint {
+  const network = reads.network(range.networkId)
+  const hasEdges = network !== null && !network.isOutside
+  const usable = hasEdges ? intersectRanges(range, usableRange(network)) : range
+  return usable === null ? 0n : usable.last - usable.first + 1n
 }
 
 function freeOf({ id }: Row, { plan }: Reads): bigint {

@@ -8,6 +8,7 @@ import { listOf } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
 import { submit } from '../../../commands/submit.js'
 import { answerByExpiry, expiryListParameters } from '../../../lists/expiry-lists.js'
+import { answerListedIds, idsParameter } from '../../../lists/listed-ids.js'
 import { answerPage, pageParameters } from '../../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../../options.js'
 import { notFound, requireId } from '../../../request/ids.js'
@@ -27,11 +28,24 @@ const listReservations = defineRoute({
   scoped: true,
   reads: true,
   // `expiryListParameters` sort and filter by expiry time.
-  query: Type.Object({ ...expiryListParameters, ...pageParameters(PAGE_LIMIT_MAX) }),
+  query: Type.Object({
+    ids: idsParameter('Only these, current or past.', 'reservation-2'),
+    ...expiryListParameters,
+    ...pageParameters(PAGE_LIMIT_MAX),
+  }),
   answers: { 200: { description: 'Reservations.', schema: listOf(Reservation.schema) } },
   handle: (call, { query }) => {
     const { reads } = call.view
     const render = (row: Row): string => Reservation.toJson(row, reads)
+    if (query.ids !== undefined)
+      return answerListedIds(call, query, {
+        name: 'ids',
+        entity: 'Reservation',
+        render: id => {
+          const row = reads.reservation(id)
+          return row && render(row)
+        },
+      })
     if (query.sort !== undefined || query.expires_before !== undefined)
       return answerByExpiry(
         call,

@@ -220,6 +220,7 @@ function actionRoute(action: SightingAction, summary: string) {
     tag,
     summary,
     permission: action === 'release' ? 'release' : 'allocate',
+    previewable: true,
     scoped: true,
     conditional: true,
     exampleId: EXAMPLE_IP,
