@@ -10,7 +10,7 @@ import { useIsUnderScope, useScopes } from '../dhcp/scopes'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree/tree'
 import { ActionButton } from '../parts/ActionButton'
-import { Field } from '../parts/Form'
+import { Field, type FieldReader } from '../parts/Form'
 import { HolderSection } from '../parts/Holders'
 import { useData } from '../parts/useData'
 import { SightingSection } from '../sightings/SightingActions'
@@ -23,7 +23,7 @@ import { Unbroken } from '../ui/Unbroken'
 import { AddressFacts, Fact } from './AddressFacts'
 import { AddressHistory } from './AddressHistory'
 import { AskFirst } from './AskFirst'
-import { allocate, rangeOf, release, releaseOf, renew } from './actions'
+import { allocate, allocationOf, rangeOf, release, releaseOf, renew } from './actions'
 import { EditForm } from './EditForm'
 import { MoveButton } from './MoveButton'
 import { RelationFacts } from './Relations'
@@ -59,7 +59,9 @@ export function AddressPanel(props: Props): ReactNode {
   const row = useData(key, { path, params: { id: id ?? '' } }, id !== undefined)
   const allocation = row && 'allocated_at' in row ? row : undefined
   const reservation = row && 'reserved_by' in row ? row : undefined
-  const [isEditing, setEditing] = useState(false)
+  // The form stays open if its host is released meanwhile, so that it can say so.
+  const [editedId, setEditedId] = useState<string>()
+  const isEditing = editedId !== undefined
   const mayManage = useMay('manage', network)
   const isUnderScope = useIsUnderScope(network)
   const hasScopes = Boolean(useScopes({ any: true })?.length)
@@ -83,9 +85,9 @@ export function AddressPanel(props: Props): ReactNode {
           <Icon name="cross" />
         </ActionIcon>
       </header>
-      {name && <p className="panel-name">{name}</p>}
-      {isEditing && row ? (
-        <EditForm networkId={network.id} row={row} onClose={() => setEditing(false)} />
+      {name && (editedId ?? id) === id && <p className="panel-name">{name}</p>}
+      {isEditing ? (
+        <EditForm networkId={network.id} live={row} onClose={() => setEditedId(undefined)} />
       ) : (
         <>
           <dl>
@@ -146,14 +148,14 @@ export function AddressPanel(props: Props): ReactNode {
               allocation={allocation}
               mayMakeRange={mayManage}
               mayForce={mayManage && (isUnderScope || allocation.dhcp)}
-              onEdit={() => setEditing(true)}
+              onEdit={() => setEditedId(id)}
             />
           )}
           {reservation && (
             <ReservationActions
               networkId={network.id}
               reservation={reservation}
-              onEdit={() => setEditing(true)}
+              onEdit={() => setEditedId(id)}
             />
           )}
           {allocation && (
@@ -179,6 +181,7 @@ function Actions({ allocation, mayMakeRange, mayForce, onEdit }: ActionsProps): 
   const { network_id, ip, mac_address: mac } = allocation
   // The later of two expiries counts, and a holder without one would keep the address for ever.
   const lease = allocation.expires_at === null ? {} : { ttl_hours: 1 }
+  const shareOf = (readField: FieldReader) => ({ holder: readField('holder'), ...lease })
   const isMany = allocation.end_ip !== null
   const addresses = rangeOf(allocation)
   const isPermanent = allocation.expires_at === null
@@ -210,9 +213,8 @@ function Actions({ allocation, mayMakeRange, mayForce, onEdit }: ActionsProps): 
         <AskFirst
           label={t('addHolder')}
           question={t('askAddHolder', { ip })}
-          work={readField =>
-            allocate({ network_id, ip }, { holder: readField('holder'), ...lease })
-          }
+          preview={readField => allocationOf({ network_id, ip }, shareOf(readField))}
+          work={readField => allocate({ network_id, ip }, shareOf(readField))}
         >
           <Field name="holder" label={t('holder')} required autoFocus />
         </AskFirst>

@@ -9,6 +9,7 @@ import { DhcpPanel } from '../dhcp/DhcpPanel'
 import { canHaveScope, useRenewals } from '../dhcp/scope'
 import { formatAddress, parseAddress } from '../networks/cidr'
 import type { TreeNode } from '../networks/tree/tree'
+import { useLastKnown } from '../parts/useEdit'
 import { SeenList } from '../sightings/SeenList'
 import { useSeenCounts } from '../sightings/sightings'
 import { VerdictLinks } from '../sightings/Verdicts'
@@ -162,6 +163,7 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
   )
   const showsPanel = isAddressLoaded && allocatingAddress === undefined
   const shownRange = ranges.find(({ record }) => record.id === route.query.get('range'))
+  const panelRange = useLastKnown(shownRange, route.query.get('range'))
   const showsDhcp = route.query.has('dhcp') && canHaveScope(network) && !isOutside
   const opened = showsPanel ? taken.at(urlAddress)?.record : undefined
   useRenewals(network, opened?.dhcp ? opened.allocation : undefined)
@@ -293,11 +295,12 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
             selected={isAddressLoaded ? urlAddress : undefined}
           />
         )}
-        {shownRange && !showsPanel && (
+        {panelRange && !showsPanel && (
           <RangePanel
-            key={shownRange.record.id}
+            key={panelRange.record.id}
             network={network}
-            range={shownRange}
+            range={panelRange}
+            isGone={!shownRange}
             onSelect={selectAddress}
           />
         )}

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useCallback, useRef, useState } from 'react'
-import { type FieldReader, Form } from '../parts/Form'
+import { type FieldReader, Form, type FormProps } from '../parts/Form'
 import type { WritesOf } from '../parts/usePreview'
 import { FormPopover } from '../ui/FormPopover'
 
@@ -13,6 +13,7 @@ type Props = {
   readonly work: (readField: FieldReader) => Promise<void>
   /** What `work` would send, for its warnings or its refusal. */
   readonly preview?: WritesOf
+  readonly describe?: FormProps['describe']
   /** Form fields, of which one takes the focus. */
   readonly children?: ReactNode
   /** A field that leaves the focus on the question. */
@@ -45,6 +46,7 @@ export function AskFirst(props: Props): ReactNode {
             className="give-out"
             button={label}
             preview={preview}
+            describe={props.describe}
             onCancel={close}
             send={readField => work(readField).then(close)}
           >

@@ -5,6 +5,7 @@ import { withLabelRemovals } from '../networks/labels'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { CheckboxField, Field, type FieldReader, Form } from '../parts/Form'
+import { useEdit } from '../parts/useEdit'
 import { splitList } from '../ui/Form'
 import { type TextKey, t } from '../ui/i18n'
 import { updateDetails } from './actions'
@@ -22,16 +23,17 @@ const allFields = [
 
 type Props = {
   readonly networkId: string
-  readonly row: Allocation | Api.Reservation
+  /** What has the address now, which is the edited host when the form opens. */
+  readonly live: Allocation | Api.Reservation | undefined
   readonly onClose: () => void
 }
 
-/** Edits an allocation or a reservation. Sends only the changed fields, so concurrent edits to other fields are kept. */
-export function EditForm({ networkId, row, onClose }: Props): ReactNode {
-  // Compare with the values from when the form opened, so saving does not revert other users' changes.
-  const [before] = useState<Partial<Omit<Allocation, 'status'> & Pick<Api.Reservation, 'reason'>>>(
-    row as object,
-  )
+/** Edits an allocation or a reservation. */
+export function EditForm({ networkId, live, onClose }: Props): ReactNode {
+  const editing = useEdit(live)
+  const row = editing.opened
+  const before: Partial<Omit<Allocation, 'status'> & Pick<Api.Reservation, 'reason'>> =
+    row as object
   const textFields = allFields.filter(({ name }) => {
     if (name === 'reason') return Boolean(before.reason)
     return !('reserved_by' in row) || (name !== 'device_type' && name !== 'location')
@@ -54,12 +56,13 @@ export function EditForm({ networkId, row, onClose }: Props): ReactNode {
     }
     const both =
       other && 'allocated_at' in row && readField('both') ? ([row, other] as const) : null
-    const force = readField('gone') ? true : undefined
+    const force = readField('gone') ? { force: true } : {}
     try {
-      if (Object.keys(changed).length > 0)
-        await (both
-          ? updateBoth(both, { ...changed, force })
-          : updateDetails(networkId, row, changed, force))
+      await editing.save(changed, (changes, edit) =>
+        both
+          ? updateBoth(both, { ...changes, ...force }, edit.ifMatch)
+          : updateDetails(networkId, edit, { ...changes, ...force }),
+      )
     } catch (error) {
       if (error instanceof Refusal && error.code === 'address-promised') setPromised(true)
       throw error
@@ -67,7 +70,12 @@ export function EditForm({ networkId, row, onClose }: Props): ReactNode {
     onClose()
   }
   return (
-    <Form button={t('save')} onCancel={onClose} send={save}>
+    <Form
+      button={t('save')}
+      onCancel={onClose}
+      send={save}
+      problem={editing.isGone ? t('editedHostGone') : undefined}
+    >
       {textFields.map(({ name, label }, index) => (
         <Field
           key={name}

@@ -1,5 +1,5 @@
 // Asks where hosts are to move: to an address, or to the next free ones of a network or range.
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import type { Write } from '../api/request'
 import { may } from '../api/rights'
 import { useSession } from '../api/session'
@@ -12,6 +12,7 @@ import { Field, type FieldReader, SelectField } from '../parts/Form'
 import { liveQueryKey, useData } from '../parts/useData'
 import { t } from '../ui/i18n'
 import { AskFirst } from './AskFirst'
+import { describeMoves } from './MoveTargets'
 import { type Destination, type Move, move, moveBoth, moveOf, moveSeveral, movesOf } from './move'
 import { useOtherAddress } from './other-address'
 import { nameOfRange, useRanges } from './ranges/ranges'
@@ -26,16 +27,27 @@ export function MoveButton({ allocation }: { readonly allocation: Allocation }):
       [other, { network_id }],
     ]
   }
+  const isNextFree = useRef(false)
   const preview = (readField: FieldReader): Write => {
+    isNextFree.current = readField('ip') === '' || bothMovesOf(readField) !== undefined
     const both = bothMovesOf(readField)
     return both ? movesOf(both) : moveOf(allocation, destinationOf(readField))
   }
+  // The user need not confirm an address that they have typed.
+  const describe = (answers: readonly object[]): ReactNode =>
+    isNextFree.current ? describeMoves(answers) : null
   const work = (readField: FieldReader): Promise<void> => {
     const both = bothMovesOf(readField)
     return both ? moveBoth(both) : move(allocation, destinationOf(readField))
   }
   return (
-    <AskFirst label={t('moveNow')} question={t('askMove', { n: 1 })} preview={preview} work={work}>
+    <AskFirst
+      label={t('moveNow')}
+      question={t('askMove', { n: 1 })}
+      preview={preview}
+      describe={describe}
+      work={work}
+    >
       <AddressOrNextFree allocation={allocation} other={other} />
     </AskFirst>
   )
@@ -53,6 +65,7 @@ export function MoveSeveralButton({ ids, onDone }: SeveralProps): ReactNode {
       label={t('moveN', { n: ids.length })}
       question={t('askMove', { n: ids.length })}
       preview={readField => movesOf(movesIn(readField))}
+      describe={describeMoves}
       work={readField => moveSeveral(movesIn(readField)).then(onDone)}
     >
       <NextFreeOfSeveral firstId={firstId} />

@@ -6,6 +6,7 @@ import { queryClient } from '../api/client'
 import type { Request } from '../api/request'
 import type { Allocation, Api } from '../api/types'
 import { announce } from '../parts/announce'
+import type { Edit } from '../parts/useEdit'
 import { copy } from '../ui/copy'
 import { formatRelativeTime, t } from '../ui/i18n'
 
@@ -33,17 +34,19 @@ export async function refresh(networkId: string): Promise<void> {
     void queryClient.invalidateQueries({ queryKey: [key] })
 }
 
+export const allocationOf = (
+  target: Target,
+  fields: AllocationFields,
+): Request<'POST', '/api/v1/allocations'> => ({
+  method: 'POST',
+  path: '/api/v1/allocations',
+  body: { ...target, ...fields },
+})
+
 /** @throws Refusal if, for example, someone else took the address first */
 export async function allocate(target: Target, fields: AllocationFields): Promise<void> {
   const action = new Action()
-  const allocation = await call(
-    {
-      method: 'POST',
-      path: '/api/v1/allocations',
-      body: { ...target, ...fields },
-    },
-    { action },
-  )
+  const allocation = await call(allocationOf(target, fields), { action })
   const isCopied = await copy(allocation.ip)
   const name = fields.holder ?? allocation.hostname ?? ''
   const message = t(name ? 'belongsTo' : 'addressAllocated', { ip: allocation.ip, name })
@@ -188,21 +191,40 @@ export async function renew(allocation: Allocation, hours: number | null): Promi
 
 type Changes = Api.AllocationPatch | Api.ReservationPatch
 
+/**
+ * A replaced MAC address marks the host as in conflict until the new one is set again. An edit is a correction, not a
+ * second device, so it does both in one revision.
+ */
+export function updateSteps(
+  host: Allocation,
+  changed: Api.AllocationPatch,
+  revision: number | null,
+): Step[] {
+  const { id } = host
+  const { mac_address } = changed
+  const edit = { update: { id, revision: revision ?? undefined, ...changed } }
+  return mac_address && host.mac_address ? [edit, { update: { id, mac_address } }] : [edit]
+}
+
 /** Updates an allocation or a reservation. @param changed only the fields that changed */
 export async function updateDetails(
   networkId: string,
-  row: Allocation | Api.Reservation,
+  { opened: row, ifMatch }: Edit<Allocation | Api.Reservation>,
   changed: Changes,
-  force?: true,
 ): Promise<void> {
   const path = 'reserved_by' in row ? '/api/v1/reservations/{id}' : '/api/v1/allocations/{id}'
-  const body = { ...changed, ...(force && { force }) }
   const action = new Action()
-  const updated = await call({ method: 'PATCH', path, params: { id: row.id }, body }, { action })
+  const replacesMac = 'allocated_at' in row && row.mac_address && changed.mac_address
+  const updated = replacesMac
+    ? (await call(bulkOf(updateSteps(row, changed, ifMatch)), { action })).allocations.at(-1)
+    : await call(
+        { method: 'PATCH', path, params: { id: row.id }, body: changed },
+        { action, ifMatch },
+      )
   const ip = 'reserved_by' in row ? (row.cidr ?? row.ip) : rangeOf(row)
   const sentences = [
     t('addressUpdated', { ip }),
-    'duplicate_mac' in updated && sameMacWarning(updated),
+    updated && 'duplicate_mac' in updated && sameMacWarning(updated),
   ]
   announce(action, sentences.filter(Boolean).join(' '))
   await refresh(networkId)

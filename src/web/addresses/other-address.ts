@@ -5,7 +5,7 @@ import type { Allocation, Api } from '../api/types'
 import { announce } from '../parts/announce'
 import { liveQueryKey, useData } from '../parts/useData'
 import { t } from '../ui/i18n'
-import { bulkOf, type Step } from './actions'
+import { bulkOf, type Step, updateSteps } from './actions'
 import { refreshAll } from './move'
 
 /** undefined if there is none, or while it is loading. */
@@ -25,8 +25,13 @@ export function releaseBoth(both: Both): Promise<void> {
   return applyToBoth(both, releaseBothSteps(both), 'bothReleased')
 }
 
-export function updateBoth(both: Both, changed: Api.AllocationPatch): Promise<void> {
-  const steps = both.map(({ id }) => ({ update: { id, ...changed } }))
+/** @param revision of the first, which the form shows */
+export function updateBoth(
+  both: Both,
+  changed: Api.AllocationPatch,
+  revision: number | null,
+): Promise<void> {
+  const steps = [...updateSteps(both[0], changed, revision), ...updateSteps(both[1], changed, null)]
   return applyToBoth(both, steps, 'bothUpdated')
 }
 

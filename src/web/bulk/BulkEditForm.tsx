@@ -1,10 +1,13 @@
 // The bulk edit form. Only ticked fields are applied to the selected rows; typing in a field ticks it.
-import { Checkbox } from '@mantine/core'
-import { type ReactNode, useEffect, useId, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Refusal } from '../api/call'
-import { LabelSuggestions } from '../networks/LabelSuggestions'
+import { useSession } from '../api/session'
+import type { Api } from '../api/types'
+import { useKnownLabels } from '../networks/choices'
 import { namedLabelKeys, statuses, statusText } from '../networks/labels'
-import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
+import { changedValues, PREFIX } from '../parts/customValues'
+import { Field, type FieldReader, Form } from '../parts/Form'
+import { useData } from '../parts/useData'
 import { numberOrText, splitList } from '../ui/Form'
 import { t } from '../ui/i18n'
 import { EditPreview } from './EditPreview'
@@ -13,9 +16,8 @@ import { runJob } from './job'
 import { Progress } from './Progress'
 import { type BulkEdit, type Plan, planEdit } from './plan'
 import { isReservation, type Selection } from './selection'
+import { type Choices, TickedField } from './TickedField'
 
-/** Progress is shown in steps of so many rows, because rendering it for each would slow the reading. */
-const PROGRESS_STEP = 25
 const notOnReservations = new Set(['device_type', 'location'])
 const numericFields = new Set(['vlan_id'])
 
@@ -43,29 +45,42 @@ export function BulkEditForm({ selection, onClose }: Props): ReactNode {
   }
   const hasReservations = ids.some(isReservation)
   const offered = fields[kind].filter(([name]) => !hasReservations || !notOnReservations.has(name))
-  const send = async (readField: FieldReader): Promise<void> => {
+  const entity = kind === 'network' ? 'subnet' : 'ip'
+  const definitions = useData(
+    ['api/custom-fields', entity],
+    { path: '/api/v1/custom-fields', query: { entity_type: entity } },
+    useSession()?.user != null,
+  )
+  const knownLabels = useKnownLabels()
+  const send = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
     const fieldValue = (name: string): string | number | null => {
       const text = readField(name)
       // A network without a status is active.
       if (name === 'status' && text === 'active') return null
+      // Rows have the slug, so a row that has this label already is recognised only by it.
+      const key = namedLabelKeys.find(labelKey => labelKey === name)
+      const [label, namesake] = (key && knownLabels?.[key].filter(one => one.name === text)) ?? []
+      if (label && !namesake) return label.slug
       return numericFields.has(name) ? numberOrText(text) : text || null
     }
     const names = offered.map(([name]) => name).filter(name => ticked.has(name))
+    const custom = Object.entries(changedValues(form)).filter(([name]) => ticked.has(PREFIX + name))
     const edit: BulkEdit = {
       set: Object.fromEntries(names.map(name => [name, fieldValue(name)])),
+      customFields: Object.fromEntries(custom),
       addTags: splitList(readField('add_tags')),
       removeTags: splitList(readField('remove_tags')),
     }
-    if (names.length + edit.addTags.length + edit.removeTags.length === 0)
+    if (names.length + custom.length + edit.addTags.length + edit.removeTags.length === 0)
       throw new Refusal(400, t('bulkNoField'), undefined)
     reading.current = new AbortController()
     const { signal } = reading.current
-    const onRead = (count: number): void => {
-      if (count % PROGRESS_STEP === 0 || count === ids.length) setReadCount(count)
-    }
     setReadCount(0)
     try {
-      setPreviewed({ selection, plan: await planEdit(kind, ids, edit, { signal, onRead }) })
+      setPreviewed({
+        selection,
+        plan: await planEdit(kind, ids, edit, { signal, onRead: setReadCount }),
+      })
     } catch (error) {
       if (!signal.aborted) throw error
     } finally {
@@ -88,10 +103,27 @@ export function BulkEditForm({ selection, onClose }: Props): ReactNode {
                 key={name}
                 name={name}
                 label={t(label)}
+                choices={
+                  name === 'status' ? statuses.map(one => [one, statusText(one)]) : undefined
+                }
                 isTicked={ticked.has(name)}
                 onTick={isOn => tick(name, isOn)}
               />
             ))}
+            {definitions?.map(definition => {
+              const name = PREFIX + definition.field_name
+              return (
+                <TickedField
+                  key={name}
+                  name={name}
+                  label={definition.field_name}
+                  kind={definition.field_type}
+                  choices={choicesOf(definition)}
+                  isTicked={ticked.has(name)}
+                  onTick={isOn => tick(name, isOn)}
+                />
+              )
+            })}
             <Field name="add_tags" label={t('addTags')} />
             <Field name="remove_tags" label={t('removeTags')} />
           </fieldset>
@@ -112,53 +144,12 @@ export function BulkEditForm({ selection, onClose }: Props): ReactNode {
   )
 }
 
-type TickedFieldProps = {
-  readonly name: string
-  readonly label: string
-  readonly isTicked: boolean
-  readonly onTick: (isOn: boolean) => void
-}
-
-function TickedField({ name, label, isTicked, onTick }: TickedFieldProps): ReactNode {
-  const id = useId()
-  const labelKey = namedLabelKeys.find(key => key === name)
-  return (
-    <div className="ticked-field">
-      <Checkbox
-        aria-label={t('changeField', { name: label })}
-        checked={isTicked}
-        onChange={event => onTick(event.currentTarget.checked)}
-      />
-      {name === 'status' ? (
-        <StatusField label={label} isTicked={isTicked} onTick={onTick} />
-      ) : (
-        <Field
-          id={id}
-          name={name}
-          label={label}
-          // What a blank input means: a ticked field is cleared, an unticked one is unchanged.
-          placeholder={t(isTicked ? 'empty' : 'unchanged')}
-          onInput={() => onTick(true)}
-          list={labelKey && `${id}known`}
-        />
-      )}
-      {labelKey && <LabelSuggestions id={`${id}known`} label={labelKey} />}
-    </div>
-  )
-}
-
-function StatusField({ label, isTicked, onTick }: Omit<TickedFieldProps, 'name'>): ReactNode {
-  const [status, setStatus] = useState('active')
-  return (
-    <SelectField
-      name="status"
-      label={label}
-      value={isTicked ? status : ''}
-      options={[['', t('unchanged')], ...statuses.map(name => [name, statusText(name)] as const)]}
-      onChange={value => {
-        onTick(value !== '')
-        if (value) setStatus(value)
-      }}
-    />
-  )
+function choicesOf({
+  field_type: kind,
+  field_options: options,
+}: Api.CustomField): Choices | undefined {
+  const cleared = ['', t('empty')] as const
+  if (kind === 'boolean') return [['true', t('yes')], ['false', t('no')], cleared]
+  if (kind !== 'select') return undefined
+  return [...(options ?? []).map(option => [option, option] as const), cleared]
 }

@@ -2,11 +2,11 @@
 
 import { Button } from '@mantine/core'
 import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react'
-import { isLabelRemoval, statusText } from '../networks/labels'
+import { useKnownLabels } from '../networks/choices'
 import { t } from '../ui/i18n'
 import { Unbroken } from '../ui/Unbroken'
 import { PreviewWarnings } from '../ui/Warnings'
-import { fields } from './fields'
+import { differencesOf } from './differences'
 import type { Plan } from './plan'
 import type { Kind } from './selection'
 
@@ -25,9 +25,8 @@ export function EditPreview({ kind, plan, onConfirm, onBack }: Props): ReactNode
   const summary = useRef<HTMLParagraphElement>(null)
   // The summary takes the focus, so that a second Enter confirms nothing.
   useEffect(() => summary.current?.focus(), [])
-  const columns = [...fields[kind], ['tags', 'tags'] as const].filter(([name]) =>
-    changes.some(({ after }) => name in after),
-  )
+  const empty = <i>{t('empty')}</i>
+  const knownLabels = useKnownLabels()
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape') return
     // Only the preview closes, and the form keeps what was typed.
@@ -47,19 +46,17 @@ export function EditPreview({ kind, plan, onConfirm, onBack }: Props): ReactNode
         <section className="many-changes" aria-label={t('bulkPreview')} tabIndex={0}>
           <PreviewWarnings warnings={warnings} />
           <ul>
-            {changes.slice(0, ROWS_SHOWN_MAX).map(({ id, name: rowName, before, after }) => (
-              <li key={id}>
+            {changes.slice(0, ROWS_SHOWN_MAX).map(change => (
+              <li key={change.id}>
                 <span className="mono">
-                  <Unbroken>{rowName}</Unbroken>
+                  <Unbroken>{change.name}</Unbroken>
                 </span>
-                {columns
-                  .filter(([name]) => name in after)
-                  .map(([name, label]) => (
-                    <span key={name}>
-                      <span className="quiet">{t(label)}: </span>
-                      {shown(name, before[name])} → <b>{shown(name, after[name])}</b>
-                    </span>
-                  ))}
+                {differencesOf(kind, change, knownLabels).map(({ name, label, from, to }) => (
+                  <span key={name}>
+                    <span className="quiet">{label}: </span>
+                    {from || empty} → <b>{to || empty}</b>
+                  </span>
+                ))}
               </li>
             ))}
           </ul>
@@ -74,10 +71,4 @@ export function EditPreview({ kind, plan, onConfirm, onBack }: Props): ReactNode
       </div>
     </div>
   )
-}
-
-function shown(name: string, value: unknown): ReactNode {
-  if (name === 'status') return statusText(String(value ?? 'active'))
-  const values = [value ?? []].flat().filter(one => name !== 'tags' || !isLabelRemoval(one))
-  return values.join(', ') || <i>{t('empty')}</i>
 }

@@ -10,13 +10,19 @@ const ADDRESSES_SHOWN_MAX = 3
 
 /** It starts unticked, because on a slow link it may appear just before the user confirms. */
 export function OtherAddressesField({ ids }: { readonly ids: readonly string[] }): ReactNode {
-  const { data: others = [] } = useQuery({
+  const { data: others = [], error } = useQuery({
     queryKey: ['other addresses', ids],
     queryFn: ({ signal }) => readOtherAddresses(ids, signal),
     gcTime: 0,
   })
   const shown = others.slice(0, ADDRESSES_SHOWN_MAX).map(({ ip }) => ip)
   const ips = (others.length > shown.length ? [...shown, '…'] : shown).join(', ')
+  if (error)
+    return (
+      <p className="wrong-word" role="alert">
+        {error.message}
+      </p>
+    )
   if (others.length === 0) return null
   return (
     <Checkbox

@@ -13,7 +13,9 @@ export type RowChange = {
   readonly name: string
   /** The revision that was read, so that a concurrent edit is not overwritten. */
   readonly revision: number
+  /** The row as it was read. */
   readonly before: Values
+  /** Only the fields that change. */
   readonly after: Values
 }
 

@@ -12,18 +12,20 @@ import { clearSelection } from './selection'
 
 type Step = Api.TransactionStep
 
-/** Maximum concurrent requests. */
-const CONCURRENCY = 6
+/** The most ids that the node reads in one request. */
+const PAGE_IDS = 200
 
 /** The other addresses of the selected dual-stack hosts, except those that are selected too. */
 export async function readOtherAddresses(
   ids: readonly string[],
   signal: AbortSignal,
 ): Promise<Api.Allocation[]> {
-  const path = '/api/v1/allocations/{id}/other-family'
-  const others = await readAll(ids, id => call({ method: 'GET', path, params: { id } }, { signal }))
+  const others = await readInPages(ids, page => {
+    const query = { other_family_of: page.join() }
+    return call({ method: 'GET', path: '/api/v1/allocations', query }, { signal })
+  })
   const selected = new Set(ids)
-  return others.flat().filter(({ id }) => !selected.has(id))
+  return others.filter(({ id }) => !selected.has(id))
 }
 
 export const releasesOf = (ids: readonly string[]): Transaction[] =>
@@ -54,23 +56,12 @@ export async function refreshLists(): Promise<void> {
   await Promise.all(keys.map(key => queryClient.invalidateQueries({ queryKey: [key] })))
 }
 
-/** Returns the rows in the order of `ids`. */
-export async function readAll<Answer>(
+export async function readInPages<Row>(
   ids: readonly string[],
-  read: (id: string) => Promise<Answer>,
-): Promise<readonly Answer[]> {
-  const rows: Answer[] = []
-  let next = 0
-  const worker = async (): Promise<void> => {
-    for (let index = next++; index < ids.length; index = next++) {
-      const id = ids[index] as string
-      rows[index] = await read(id).catch(error => {
-        // The other workers stop too.
-        next = ids.length
-        throw error
-      })
-    }
-  }
-  await Promise.all(Array.from({ length: CONCURRENCY }, worker))
+  read: (page: readonly string[]) => Promise<readonly Row[]>,
+): Promise<Row[]> {
+  const rows: Row[] = []
+  for (let start = 0; start < ids.length; start += PAGE_IDS)
+    rows.push(...(await read(ids.slice(start, start + PAGE_IDS))))
   return rows
 }

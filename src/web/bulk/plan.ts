@@ -1,11 +1,12 @@
 // Works out what a bulk edit would change in each row, and asks the node whether it would accept that.
 
-import { call, Refusal } from '../api/call'
+import { call } from '../api/call'
 import { previewOf, withinPatience } from '../api/preview'
 import { distinct, type Warning } from '../api/warnings'
 import { withLabelRemovals } from '../networks/labels'
+import type { CustomChanges } from '../parts/customValues'
 import { type RowChange, sendInBatches, type Values } from './batches'
-import { readAll } from './change'
+import { readInPages } from './change'
 import { isReservation, type Kind } from './selection'
 
 type Row = Values & {
@@ -13,11 +14,13 @@ type Row = Values & {
   readonly revision: number
   /** A reservation without details has none. */
   readonly tags?: readonly string[] | undefined
+  readonly custom_fields?: CustomChanges | undefined
 }
 
 export type BulkEdit = {
   /** A field that is missing stays unchanged, and null clears one. */
   readonly set: Values
+  readonly customFields: CustomChanges
   readonly addTags: readonly string[]
   readonly removeTags: readonly string[]
 }
@@ -32,9 +35,9 @@ export type Plan = {
 }
 
 const endpoints = {
-  network: { path: '/api/v1/networks/{id}', step: 'update_network' },
-  address: { path: '/api/v1/allocations/{id}', step: 'update' },
-  reservation: { path: '/api/v1/reservations/{id}', step: 'update_reservation' },
+  network: { path: '/api/v1/networks', step: 'update_network' },
+  address: { path: '/api/v1/allocations', step: 'update' },
+  reservation: { path: '/api/v1/reservations', step: 'update_reservation' },
 } as const
 const endpointOf = (kind: Kind, id: string) => endpoints[isReservation(id) ? 'reservation' : kind]
 
@@ -46,12 +49,17 @@ export async function planEdit(
   { signal, onRead }: { readonly signal: AbortSignal; readonly onRead: (count: number) => void },
 ): Promise<Plan> {
   let readCount = 0
-  const answers = await readAll(ids, async id => {
-    const row = await readRow(kind, id, signal)
-    onRead(++readCount)
-    return row ?? []
-  })
-  const rows = answers.flat()
+  const rows: Row[] = []
+  for (const { path } of Object.values(endpoints)) {
+    const idsOfPath = ids.filter(id => endpointOf(kind, id).path === path)
+    const found = await readInPages<Row>(idsOfPath, async page => {
+      const answer = await call({ method: 'GET', path, query: { ids: page.join() } }, { signal })
+      readCount += page.length
+      onRead(readCount)
+      return answer
+    })
+    rows.push(...found.filter(row => kind === 'network' || isCurrent(row)))
+  }
   const changes = rows.flatMap(row => changeOf(kind, row, edit) ?? [])
   const warnings: Warning[] = []
   const { refusal } = await sendInBatches(changes, async transaction => {
@@ -69,18 +77,10 @@ export async function planEdit(
   }
 }
 
-/** @returns undefined if the row is gone */
-async function readRow(kind: Kind, id: string, signal: AbortSignal): Promise<Row | undefined> {
-  try {
-    const { path } = endpointOf(kind, id)
-    const row: Row = await call({ method: 'GET', path, params: { id } }, { signal })
-    const isCurrent = kind === 'network' || row.status === 'allocated' || row.status === 'active'
-    return isCurrent ? row : undefined
-  } catch (error) {
-    if (error instanceof Refusal && error.status === 404) return undefined
-    throw error
-  }
-}
+const isCurrent = ({ status }: Row): boolean => status === 'allocated' || status === 'active'
+
+const differingFrom = (row: Values, set: Values): Values =>
+  Object.fromEntries(Object.entries(set).filter(([name, value]) => (row[name] ?? null) !== value))
 
 /** Only the fields that differ from the row's current values; undefined if none does. */
 function changeOf(kind: Kind, row: Row, edit: BulkEdit): RowChange | undefined {
@@ -88,24 +88,13 @@ function changeOf(kind: Kind, row: Row, edit: BulkEdit): RowChange | undefined {
   const tags = [...new Set([...oldTags, ...edit.addTags])].filter(
     tag => !edit.removeTags.includes(tag),
   )
-  const differing = Object.entries(edit.set).filter(
-    ([name, value]) => (row[name] ?? null) !== value,
-  )
-  const haveTagsChanged = tags.join() !== oldTags.join()
-  if (differing.length === 0 && !haveTagsChanged) return undefined
-  const oldValues = differing.map(([name]) => [name, row[name] ?? null])
-  return {
-    step: endpointOf(kind, id).step,
-    id,
-    name: String(row.cidr ?? row.ip),
-    revision,
-    before: {
-      ...Object.fromEntries(oldValues),
-      ...(haveTagsChanged && { tags: oldTags }),
-    },
-    after: {
-      ...Object.fromEntries(differing),
-      ...(haveTagsChanged && { tags: withLabelRemovals(oldTags, tags) }),
-    },
+  const customFields = differingFrom(row.custom_fields ?? {}, edit.customFields)
+  const after = {
+    ...differingFrom(row, edit.set),
+    ...(Object.keys(customFields).length > 0 && { custom_fields: customFields }),
+    ...(tags.join() !== oldTags.join() && { tags: withLabelRemovals(oldTags, tags) }),
   }
+  if (Object.keys(after).length === 0) return undefined
+  const { step } = endpointOf(kind, id)
+  return { step, id, name: String(row.cidr ?? row.ip), revision, before: row, after }
 }

@@ -5,7 +5,7 @@ import { useChangeable, useMay } from '../api/rights'
 import type { Network } from '../networks/tree/tree'
 import { ActionButton } from '../parts/ActionButton'
 import { t } from '../ui/i18n'
-import { type Sighting, settle, useSightings } from './sightings'
+import { type Sighting, settle, settlementOf, useSightings } from './sightings'
 import { VerdictName } from './Verdicts'
 
 const labels = {
@@ -34,7 +34,11 @@ export function SightingActions({ network, sighting, settleable }: Props): React
   return (
     <div className="seen-actions">
       {sighting.actions.map(action => (
-        <ActionButton key={action} work={() => settle(network.id, sighting, action)}>
+        <ActionButton
+          key={action}
+          preview={() => (action === 'release' ? settlementOf(network.id, sighting, action) : [])}
+          work={() => settle(network.id, sighting, action)}
+        >
           {t(sighting.verdict === 'seen' ? 'seenSaveMac' : labels[action])}
         </ActionButton>
       ))}

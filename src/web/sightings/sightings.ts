@@ -75,20 +75,20 @@ const notices = {
   release: 'addressReleased',
 } as const
 
-/** Sends the revision, so a click on stale data changes nothing. */
-export async function settle(
-  networkId: string,
-  sighting: Sighting,
-  choice: keyof typeof notices,
-): Promise<void> {
-  const { ip, revision, mac_address: mac } = sighting
+type Choice = keyof typeof notices
+
+/** It has the revision, so that a click on stale data changes nothing. */
+export function settlementOf(networkId: string, { ip, revision }: Sighting, choice: Choice) {
   const path = `/api/v1/networks/{id}/sightings/{ip}/${choice}` as const
+  return { method: 'POST', path, params: { id: networkId, ip }, ifMatch: revision } as const
+}
+
+export async function settle(networkId: string, sighting: Sighting, choice: Choice): Promise<void> {
+  const { ip, mac_address: mac } = sighting
+  const { ifMatch, ...request } = settlementOf(networkId, sighting, choice)
   const action = new Action()
   try {
-    await call(
-      { method: 'POST', path, params: { id: networkId, ip } },
-      revision === null ? { action } : { action, ifMatch: revision },
-    )
+    await call(request, { action, ifMatch })
     const text = t(notices[choice], { ip, mac: mac ?? '' })
     // The other choices may change only the sighting, which the history does not record.
     if (choice === 'release') announce(action, text)

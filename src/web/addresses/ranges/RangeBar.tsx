@@ -7,7 +7,7 @@ import { t } from '../../ui/i18n'
 import { Link } from '../../ui/Link'
 import { Unbroken } from '../../ui/Unbroken'
 import { withViewParams } from '../useViewParams'
-import { RangeForm } from './RangeForm'
+import { NewRangeForm } from './RangeForm'
 import { formatSpan, fullnessOfRange, type NamedRange, type Span } from './ranges'
 
 type Props = { readonly network: Network; readonly ranges: readonly NamedRange[] }
@@ -66,9 +66,9 @@ export function NewRangeButton({ network, span, onDone }: NewProps): ReactNode {
       </Button>
       {isOpen && (
         <FormPopover anchor={anchor} label={label} onClose={() => setOpen(false)}>
-          <RangeForm
+          <NewRangeForm
             networkId={network.id}
-            range={{ first: text(span?.first), last: text(span?.last) }}
+            ends={{ first: text(span?.first), last: text(span?.last) }}
             onClose={close}
           />
         </FormPopover>

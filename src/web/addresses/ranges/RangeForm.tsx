@@ -1,49 +1,64 @@
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import type { Api } from '../../api/types'
 import { withLabelRemovals } from '../../networks/labels'
+import { EditForm } from '../../parts/EditForm'
 import { Field, type FieldReader, Form } from '../../parts/Form'
 import { splitList } from '../../ui/Form'
 import { t } from '../../ui/i18n'
 import { createRange, updateRange } from './ranges'
 
-type Props = {
-  readonly networkId: string
-  /** The range to edit, or the ends of a new one. */
-  readonly range: Api.Range | Pick<Api.Range, 'first' | 'last'>
-  readonly onClose: () => void
-}
+type Ends = Pick<Api.Range, 'first' | 'last'>
 
-/** Creates or edits a range. An edit sends only what changed, so concurrent edits to other fields are kept. */
-export function RangeForm({ networkId, range, onClose }: Props): ReactNode {
-  const [stored] = useState('id' in range ? range : undefined)
-  const before = {
-    name: stored?.name ?? '',
-    first: (stored ?? range).first,
-    last: (stored ?? range).last,
-    description: stored?.description ?? '',
-    tags: stored?.tags.join(', ') ?? '',
-  }
-  const save = async (read: FieldReader): Promise<void> => {
-    const tags = withLabelRemovals(stored?.tags ?? [], splitList(read('tags')))
-    const entries = Object.entries(before)
-      .filter(([name, text]) => !stored || read(name) !== text)
-      .map(([name]) => [name, name === 'tags' ? tags : read(name) || null])
-    if (!stored) await createRange(networkId, Object.fromEntries(entries))
-    else if (entries.length > 0) await updateRange(stored, Object.fromEntries(entries))
-    onClose()
-  }
+const rangeIn = (read: FieldReader) => ({
+  name: read('name') || null,
+  first: read('first'),
+  last: read('last'),
+  description: read('description') || null,
+  tags: splitList(read('tags')),
+})
+
+type NewProps = { readonly networkId: string; readonly ends: Ends; readonly onClose: () => void }
+
+export function NewRangeForm({ networkId, ends, onClose }: NewProps): ReactNode {
   return (
     <Form
       className="edit range-form"
-      button={t(stored ? 'save' : 'create')}
+      button={t('create')}
       onCancel={onClose}
-      send={save}
+      send={read => createRange(networkId, rangeIn(read)).then(onClose)}
     >
-      <Field name="name" label={t('name')} defaultValue={before.name} autoFocus />
-      <Field name="first" label={t('rangeFirst')} defaultValue={before.first} required />
-      <Field name="last" label={t('rangeLast')} defaultValue={before.last} required />
-      <Field name="description" label={t('description')} defaultValue={before.description} />
-      <Field name="tags" label={t('tags')} defaultValue={before.tags} />
+      <RangeFields range={ends} />
     </Form>
+  )
+}
+
+type EditProps = { readonly live: Api.Range | undefined; readonly onClose: () => void }
+
+export function EditRangeForm({ live, onClose }: EditProps): ReactNode {
+  return (
+    <EditForm
+      className="edit range-form"
+      of={live}
+      read={rangeIn}
+      save={({ tags, ...changes }, edit) =>
+        updateRange(edit, { ...changes, tags: tags && withLabelRemovals(edit.opened.tags, tags) })
+      }
+      onDone={onClose}
+      onCancel={onClose}
+    >
+      {opened => <RangeFields range={opened} />}
+    </EditForm>
+  )
+}
+
+function RangeFields({ range }: { readonly range: Ends & Partial<Api.Range> }): ReactNode {
+  return (
+    <>
+      <Field name="name" label={t('name')} defaultValue={range.name ?? ''} autoFocus />
+      <Field name="first" label={t('rangeFirst')} defaultValue={range.first} required />
+      <Field name="last" label={t('rangeLast')} defaultValue={range.last} required />
+      <Field name="description" label={t('description')} defaultValue={range.description ?? ''} />
+      <Field name="tags" label={t('tags')} defaultValue={range.tags?.join(', ')} />
+    </>
   )
 }

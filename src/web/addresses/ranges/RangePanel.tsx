@@ -8,7 +8,7 @@ import { Icon } from '../../ui/Icon'
 import { t } from '../../ui/i18n'
 import { CustomFacts, Fact } from '../AddressFacts'
 import { AskFirst } from '../AskFirst'
-import { RangeForm } from './RangeForm'
+import { EditRangeForm } from './RangeForm'
 import {
   deleteRange,
   fullnessOfRange,
@@ -20,15 +20,18 @@ import {
 type Props = {
   readonly network: Network
   readonly range: NamedRange
+  /** Whether it has been deleted. The panel then stays only for an open form. */
+  readonly isGone: boolean
   /** Selects an address, or nothing. */
   readonly onSelect: (address: bigint | undefined) => void
 }
 
-export function RangePanel({ network, range: { record }, onSelect }: Props): ReactNode {
+export function RangePanel({ network, range: { record }, isGone, onSelect }: Props): ReactNode {
   const [mayAllocate, mayEdit] = [useMay('allocate', network), useMayChange(record.id)]
   const [isEditing, setEditing] = useState(false)
   const { next_ip: next } = record
   const name = nameOfRange(record)
+  if (isGone && !isEditing) return null
   return (
     <aside className="panel" aria-label={name}>
       <header>
@@ -38,7 +41,7 @@ export function RangePanel({ network, range: { record }, onSelect }: Props): Rea
         </ActionIcon>
       </header>
       {isEditing ? (
-        <RangeForm networkId={record.network_id} range={record} onClose={() => setEditing(false)} />
+        <EditRangeForm live={isGone ? undefined : record} onClose={() => setEditing(false)} />
       ) : (
         <>
           <dl>

@@ -10,6 +10,7 @@ import { formatAddress, parseAddress } from '../../networks/cidr'
 import type { Network } from '../../networks/tree/tree'
 import { announce } from '../../parts/announce'
 import { useData } from '../../parts/useData'
+import type { Edit } from '../../parts/useEdit'
 import { formatCount, t } from '../../ui/i18n'
 import { showNotice } from '../../ui/Notice'
 import { rangeOf, refresh } from '../actions'
@@ -84,7 +85,10 @@ export async function createRange(
   await refresh(networkId)
 }
 
-export async function updateRange({ id }: Api.Range, changed: Api.RangePatch): Promise<void> {
+export async function updateRange(
+  { opened: { id }, ifMatch }: Edit<Api.Range>,
+  changed: Api.RangePatch,
+): Promise<void> {
   const action = new Action()
   const range = await call(
     {
@@ -93,7 +97,7 @@ export async function updateRange({ id }: Api.Range, changed: Api.RangePatch): P
       params: { id },
       body: changed,
     },
-    { action },
+    { action, ifMatch },
   )
   announce(action, t('itemSaved', { name: nameOfRange(range) }))
   await refresh(range.network_id)
