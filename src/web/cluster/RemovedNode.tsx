@@ -1,4 +1,5 @@
 // What a node says once it has been removed. It no longer hears from the members, so it cannot judge their health.
+import './removed-node.css'
 import type { ReactNode } from 'react'
 import { t } from '../ui/i18n'
 import type { Status } from './status'
@@ -21,7 +22,7 @@ export function RemainingNodes({ status }: Props): ReactNode {
       {others.map(({ node_id: id, api_addr: address, api_url: url }) => (
         <span key={id}>
           {url ? (
-            <a className="mono" href={`${url}/ui/cluster`}>
+            <a className="mono node-link" href={`${url}/ui/cluster`}>
               {address}
             </a>
           ) : (

@@ -60,7 +60,12 @@ function Subject({ attempt }: { readonly attempt: Attempt }): ReactNode {
     <>
       {event && <span className="mono">{event}</span>}
       {'revision' in attempt && (
-        <span>{t('hookChangeN', { position: `${attempt.revision}.${attempt.n}` })}</span>
+        <span>
+          {t('hookChangeN', {
+            position:
+              attempt.n === 0 ? String(attempt.revision) : `${attempt.revision}.${attempt.n}`,
+          })}
+        </span>
       )}
       <span>{t('hookAttemptN', { n: attempt.attempt_number })}</span>
     </>
