@@ -11,8 +11,8 @@ type Props = {
   readonly variant?: 'default' | 'subtle'
   readonly question: string
   readonly work: (readField: FieldReader) => Promise<void>
-  /** What `work` would send, for its warnings or its refusal. */
-  readonly preview?: WritesOf
+  /** What `work` would send, for its warnings or its refusal. Null only if its route cannot be previewed. */
+  readonly preview: WritesOf | null
   readonly describe?: FormProps['describe']
   /** Form fields, of which one takes the focus. */
   readonly children?: ReactNode
@@ -45,7 +45,7 @@ export function AskFirst(props: Props): ReactNode {
           <Form
             className="give-out"
             button={label}
-            preview={preview}
+            preview={preview ?? undefined}
             describe={props.describe}
             onCancel={close}
             send={readField => work(readField).then(close)}

@@ -61,13 +61,18 @@ export type CallOptions = {
   readonly action?: Action | undefined
   /** For requests that manage the session itself: a 401 goes to the caller instead of prompting for sign-in. */
   readonly isSessionRequest?: boolean
-  /** Apply only if the resource is still at this revision. Null says that it has no revision. */
+  /** Apply only if the resource is still at this revision. Null if it has none, or if the write does not depend on it. */
   readonly ifMatch?: number | null
   /** Do not retry if the cluster is unavailable. */
   readonly skipsRetry?: boolean
   /** What to say, instead of retrying, once the node has waited in vain for a majority. */
   readonly withoutMajority?: string
 }
+
+/** An edit must say which revision it is based on, so that it cannot overwrite a newer one by oversight. */
+type OptionsFor<M extends Method> = [M] extends ['PATCH' | 'PUT']
+  ? [options: CallOptions & { readonly ifMatch: number | null }]
+  : [options?: CallOptions]
 
 const RETRY_MS = [300, 700, 1500, 3000]
 /** These concern only the node that is asked, and take no read level. */
@@ -83,8 +88,9 @@ export async function call<
   InQuery extends string = never,
 >(
   request: Request<M, P> & OnlyKnown<M, P, InBody, InQuery>,
-  options: CallOptions = {},
+  ...given: OptionsFor<NoInfer<M>>
 ): Promise<Answer<M, P>> {
+  const options: CallOptions = given[0] ?? {}
   const response = await fetchWithRetry(request as Checked, options)
   const answer = await readBody<Answer<M, P>>(response)
   if (!isChange(request as Checked)) return answer

@@ -33,6 +33,8 @@ export async function checkRequests(): Promise<unknown> {
   await call({ method: 'POST', path: '/api/v1/vrfs' })
   // @ts-expect-error: the id is missing
   await call({ method: 'DELETE', path: '/api/v1/vrfs/{id}' })
+  // @ts-expect-error: an edit needs its revision
+  await call({ method: 'PATCH', path: '/api/v1/vrfs/{id}', params: { id: 1 }, body: {} })
   // @ts-expect-error: it would be carried out
   await callDryRun({ method: 'POST', path: '/api/v1/vrfs', body: { name: 'lab' } })
   // @ts-expect-error: no such format

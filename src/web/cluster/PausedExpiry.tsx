@@ -48,6 +48,7 @@ export function PausedExpiry(): ReactNode {
         <section className="waits">
           <p>{t('restoredExpiryPaused')}</p>
           <AskFirst
+            preview={null}
             label={t('resumeLeaseExpiry')}
             question={t('askResumeExpiry')}
             work={resumeExpiry}

@@ -11,7 +11,7 @@ async function requestChange<M extends Method, P extends Path<M>>(
   request: Request<M, P>,
 ): Promise<'done' | 'under way'> {
   try {
-    await call<M, P>(request, { skipsRetry: true })
+    await call<M, P>(request, { skipsRetry: true, ifMatch: null })
     return 'done'
   } catch (error) {
     // A 503 whose `outcome` is 'known' is a real failure: the server knows that the change was not applied.

@@ -10,8 +10,8 @@ export type ConfirmProps = {
   /** What the action takes with it, as a sentence. */
   readonly consequence?: string
   readonly send: (readField: FieldReader) => Promise<unknown>
-  /** What `send` would send, for its warnings or its refusal. */
-  readonly preview?: WritesOf
+  /** What `send` would send, for its warnings or its refusal. Null only if its route cannot be previewed. */
+  readonly preview: WritesOf | null
   /** Form fields. */
   readonly children?: ReactNode
 }
@@ -35,7 +35,7 @@ export function Confirm({ button, consequence, send, preview, children }: Confir
     <Form
       className="edit final"
       button={button}
-      preview={preview}
+      preview={preview ?? undefined}
       onCancel={() => setConfirming(false)}
       send={async readField => {
         await send(readField)
