@@ -181,6 +181,10 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
       .locator('.history li', { has: page.locator('del', { hasText: '30 days' }) })
       .getByText('Undo')
       .click()
+    // The undo gives the address a further MAC, while the former device may still use it.
+    const question = page.getByRole('dialog', { name: 'Undo this action?' })
+    await question.getByText('was told that it may use 10.0.0.101').waitFor()
+    await question.getByRole('button', { name: 'Undo' }).click()
     await section.getByText('02:00:00:00:01:65').waitFor()
     const own = { lease_time: 30 * 86_400, dns_servers: [], domain: null }
     t.hasStrict(await world.get(`${scopePath}/hosts`), [own])
