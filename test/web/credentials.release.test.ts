@@ -24,6 +24,8 @@ t.test('the console when access changes', { skip: noBrowser }, async t => {
       await page.getByLabel('Description').fill('Operations')
       await world.patch(path, { users: ['anna'], groups: ['a;b'] })
       await button(page, 'Save').click()
+      await page.getByText('Someone changed this item after you opened').waitFor()
+      await button(page, 'Save').click()
       await page.getByRole('cell', { name: 'Operations' }).waitFor()
       const stored = async () => {
         const { description, users, groups } = (await world.get(path)) as Record<string, unknown>
@@ -35,13 +37,15 @@ t.test('the console when access changes', { skip: noBrowser }, async t => {
       await page.getByRole('textbox', { name: 'Users' }).fill('anna, carl')
       await world.patch(path, { users: ['ben'], description: 'Renamed' })
       await button(page, 'Save').click()
+      await page.getByText('Someone changed this item after you opened').waitFor()
+      await button(page, 'Save').click()
       await page.getByRole('cell', { name: 'ben, carl' }).waitFor()
       t.strictSame(await stored(), ['Renamed', ['ben', 'carl'], ['a;b']], 'only carl was added')
 
       await world.patch(path, { users: ['carl'], groups: [] })
       await button(page, 'Undo').click()
-      await page.getByRole('cell', { name: 'carl' }).waitFor({ state: 'detached' })
-      t.strictSame(await stored(), ['Renamed', [], []], 'only carl was removed')
+      await page.getByText('The undo has a conflict').waitFor()
+      t.strictSame(await stored(), ['Renamed', ['carl'], []], 'the undo has changed nothing')
     },
   )
 
@@ -54,7 +58,9 @@ t.test('the console when access changes', { skip: noBrowser }, async t => {
     await page.getByRole('row', { name: /dora.*Manager/ }).waitFor()
     await world.put(path, { role: 'member' })
     await button(page, 'Undo').click()
-    await page.getByText('Someone changed this item').waitFor()
+    await page.getByText('The undo has a conflict').waitFor()
+    await page.keyboard.press('Escape')
+    await page.getByRole('row', { name: /dora.*Member/i }).waitFor()
     await page.locator('input[name=email]').fill('dora@example.org')
     await button(page, 'Save').click()
     await page.getByText('dora@example.org').waitFor()

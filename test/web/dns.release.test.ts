@@ -111,6 +111,8 @@ t.test('DNS in the console', { skip: noBrowser }, async t => {
     await save()
     await edit({ ttl: '2592000', ns_ttl: '86400' })
     await world.patch(ZONE, { contact: 'noc.lab.example' })
+    await button(page, 'Save').click()
+    await page.getByText('Someone changed this item after you opened').waitFor()
     await save()
     const kept = { tsig_key: 'transfer', contact: 'noc.lab.example' }
     t.match(await world.get(ZONE), {
@@ -134,7 +136,7 @@ t.test('DNS in the console', { skip: noBrowser }, async t => {
     await page.getByRole('heading', { name: 'One DNS zone.' }).waitFor()
     await visit('history')
     await row(page, 'deleted DNS zone 0.0.10.in-addr.arpa').waitFor()
-    await row(page, 'deleted DNS record lab.example TXT').getByRole('link').click()
+    await row(page, 'deleted DNS record lab.example TXT').locator('.row-link').click()
     await page.locator('.panel').getByText(MARKUP).waitFor()
     t.notMatch(await page.content(), SECRET)
   })

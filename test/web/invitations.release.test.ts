@@ -1,10 +1,15 @@
 // Grows a single node to three with the lines that the console shows, in a real browser against real nodes.
+import { execFile } from 'node:child_process'
+import { globSync } from 'node:fs'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
 import { dataDirectoryOf } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 import { pasteLine } from '../system/pasted-line.js'
 import { BrowserFixture, noBrowser } from './world.js'
+
+const run = promisify(execFile)
 
 t.test('from one node to three in the console', { skip: noBrowser }, async whole => {
   const directory = temporaryDirectory(whole)
@@ -67,5 +72,14 @@ t.test('from one node to three in the console', { skip: noBrowser }, async whole
         .getByText(new RegExp(`${verb} invitation inv_\\w{8}`))
         .first()
         .waitFor()
+  })
+
+  await whole.test("a new token's curl example names the cluster's CA", async t => {
+    await page.goto(`${url}/ui/settings/tokens/new`)
+    await page.getByRole('button', { name: 'Create token' }).click()
+    const line = String(await lines.filter({ hasText: '--cacert' }).textContent())
+    const [caFile = ''] = globSync(join(directory, '1', '**', 'ca.pem'))
+    const { stdout } = await run('sh', ['-c', line.replace('/etc/ipam/ca.pem', caFile)])
+    t.match(stdout, '10.92.0.0/24')
   })
 })

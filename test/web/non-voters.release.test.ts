@@ -75,6 +75,7 @@ t.test('non-voting nodes in the web console', { skip: noBrowser }, async t => {
     t.has(await status(), { command_version: COMMAND_VERSION, upgrade: null })
     await page.getByRole('link', { name: 'Node 3' }).click()
     await click('Demote to non-voter')
+    await page.getByText('Two voters tolerate no failure').waitFor()
     await click('Demote to non-voter')
     await page.getByText('Node 3 is now a non-voter.').waitFor()
   })

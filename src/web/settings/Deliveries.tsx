@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
 import { useItem } from '../parts/useData'
 import { exactTime, formatRelativeTime, t } from '../ui/i18n'
+import { usePolling } from './usePolling'
 import { pathOf, type Webhook, webhooksKey } from './webhook-api'
 
 export type TestDelivery = Api.TriedWebhook & { readonly delivered_at: string }
@@ -10,9 +11,13 @@ type Attempt = Api.ChangeDelivery | Api.Delivery | TestDelivery
 type Props = { readonly webhook: Webhook; readonly tests: readonly TestDelivery[] }
 
 const DELIVERIES_MAX = 50
+/** By default, /ipam allows a user only 500 reads an hour. */
+const REGIONS_POLL_MS = 30_000
 
 export function Deliveries({ webhook, tests }: Props): ReactNode {
-  const response = useItem([...webhooksKey, webhook.id], {
+  const key = [...webhooksKey, webhook.id]
+  usePolling(key, webhook.kind === 'regions' ? REGIONS_POLL_MS : undefined)
+  const response = useItem(key, {
     path: `${pathOf(webhook)}/deliveries`,
     params: { id: webhook.id },
     query: webhook.kind === 'changes' ? { limit: DELIVERIES_MAX } : { page_size: DELIVERIES_MAX },

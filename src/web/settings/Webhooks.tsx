@@ -35,7 +35,7 @@ export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
   const isAdmin = useHasPermission('admin')
   const user = useLocation().query.get('user')
   const query = user ? `?${new URLSearchParams({ user })}` : ''
-  usePolling(webhooksKey)
+  usePolling([...webhooksKey, 'changes'])
   const webhooks = useWebhooks()?.filter(({ created_by: owner }) => !user || owner === user)
   const close = (): void => navigate(`settings/webhooks${query}`)
   const live = webhooks?.find(({ id }) => id === selectedId)

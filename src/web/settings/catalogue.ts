@@ -1,4 +1,4 @@
-// Shared create, update and delete actions for tags, custom fields, VRFs and teams.
+// Shared create, update and delete actions for tags, custom fields and teams.
 
 import { Action } from '../api/action'
 import { call } from '../api/call'
@@ -10,7 +10,7 @@ import { t } from '../ui/i18n'
 
 export type Entry = { readonly id: number | string }
 
-type RemovalPath = `/api/${'tags' | 'custom-fields' | 'v1/vrfs' | 'v1/teams'}/{id}`
+type RemovalPath = `/api/${'tags' | 'custom-fields' | 'v1/teams'}/{id}`
 
 type Definition<Row extends Entry, Body> = {
   /** The cache key, which other components that query the same list share. */

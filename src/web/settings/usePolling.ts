@@ -4,15 +4,17 @@ import { queryClient } from '../api/client'
 
 const POLL_MS = 3_000
 
-/** Reads the queries under `key` again every few seconds, while the component is shown in a visible tab. @param key a constant */
-export function usePolling(key: readonly string[]): void {
+/** Reads the queries under `key` again and again, while the component is shown in a visible tab. */
+export function usePolling(key: readonly string[], everyMs = POLL_MS): void {
+  const keyText = JSON.stringify(key)
   useEffect(() => {
+    const queryKey = JSON.parse(keyText)
     const refresh = (): void => {
       if (!document.hidden)
-        void queryClient.invalidateQueries({ queryKey: key }, { cancelRefetch: false })
+        void queryClient.invalidateQueries({ queryKey }, { cancelRefetch: false })
     }
     refresh()
-    const timer = setInterval(refresh, POLL_MS)
+    const timer = setInterval(refresh, everyMs)
     return () => clearInterval(timer)
-  }, [key])
+  }, [keyText, everyMs])
 }
