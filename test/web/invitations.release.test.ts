@@ -76,7 +76,7 @@ t.test('from one node to three in the console', { skip: noBrowser }, async whole
 
   await whole.test("a new token's curl example names the cluster's CA", async t => {
     await page.goto(`${url}/ui/settings/tokens/new`)
-    await page.getByRole('button', { name: 'Create token' }).click()
+    await page.getByRole('button', { name: 'Create', exact: true }).click()
     const line = String(await lines.filter({ hasText: '--cacert' }).textContent())
     const [caFile = ''] = globSync(join(directory, '1', '**', 'ca.pem'))
     const { stdout } = await run('sh', ['-c', line.replace('/etc/ipam/ca.pem', caFile)])
