@@ -107,6 +107,7 @@ export async function testRules(t: Test, { world, page, failures }: Given): Prom
 
     await press('phones', 'Edit')
     await world.patch(path, { rules: [...after.rules, { name: 'rest', deny: true }] })
+    await page.getByLabel('Lease time').selectOption({ label: '4 hours' })
     await button('Save').click()
     await page.locator('.panel').getByRole('alert').waitFor()
     t.match(failures.splice(0), [/^412 /])
