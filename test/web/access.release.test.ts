@@ -148,6 +148,7 @@ t.test('teams and grants in the web console', { skip: noBrowser }, async t => {
         '.',
         'addresses',
         'vlans',
+        'vrfs',
         'sites',
         'pools',
         'dhcp',
