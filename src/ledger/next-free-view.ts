@@ -10,6 +10,7 @@ import { unusedOf } from './core/choice/unused.js'
 import { firstUseIn, unusedPartsOf } from './core/choice/uses.js'
 import { momentOf, openStretches, passedOver } from './core/dhcp/passed-over.js'
 import { type Reference, referencesTo } from './core/references/lookup.js'
+import { bareVlanCounter } from './features/networks/vlan-links.js'
 import { RangeView } from './features/ranges/range-view.js'
 import type { Address } from './space/address/address-text.js'
 import type { AddressRange, Cidr } from './space/address/range.js'
@@ -106,6 +107,13 @@ export class NextFreeView extends RangeView {
     for (const reference of referencesTo({ state: this.state(), rows: this.rows }, vrfId, address))
       if (isShown(reference) && found.push(reference) >= limit) break
     return found
+  }
+
+  /** Returns a function that counts a pool's unallocated VLAN numbers that networks use without naming a VLAN. */
+  bareVlanCounter(): ReturnType<typeof bareVlanCounter> {
+    const { numbers, space, cluster } = this.state()
+    const version = cluster?.commandVersion ?? 1
+    return bareVlanCounter({ rows: this.rows, numbers, space, version })
   }
 
   #passedOver(node: NetworkNode): readonly AddressRange[] {

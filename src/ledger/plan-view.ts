@@ -40,12 +40,7 @@ import type { Zone } from './features/dns/entities.js'
 import { firstThingIn } from './features/imports/import-copy.js'
 import type { NetworkEffects } from './features/networks/network-effects.js'
 import { prepareSubnet } from './features/networks/subnets.js'
-import {
-  bareVlanCounter,
-  networksInVlan,
-  type Vlan,
-  vlanOf,
-} from './features/networks/vlan-links.js'
+import { networksInVlan, type Vlan, vlanOf } from './features/networks/vlan-links.js'
 import { type NetworkCommand, prepareNetworkCommand } from './features/previews.js'
 import type { Fullness } from './features/ranges/range-view.js'
 import type { SightingReads } from './features/sightings/entities.js'
@@ -219,11 +214,6 @@ export class PlanView extends NextFreeView {
   networksWithVlanNumber(vlanId: number): readonly Network[] {
     const networks = Array.from(this.state().space.vlans.of(vlanId), node => node.network)
     return networks.sort((a, b) => a.id - b.id)
-  }
-
-  /** Returns a function that counts a pool's unallocated VLAN numbers that networks use without naming a VLAN. */
-  bareVlanCounter(): (pool: NumberPool) => number {
-    return bareVlanCounter(this.#context())
   }
 
   /** The pools that have allocated this VLAN number, by id. */

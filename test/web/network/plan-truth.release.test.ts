@@ -181,4 +181,16 @@ t.test('the address plan', { skip: noBrowser, timeout: 900_000 }, async t => {
     await page.getByRole('heading', { name: 'One webhook has stopped.' }).waitFor()
     await page.locator('#webhooks').getByRole('link', { name: data.url }).waitFor()
   })
+
+  await t.test('Overview does not show an invitation as a user', async () => {
+    // This node has no cluster to join, so one entry is given the name under which a joining node is recorded.
+    await page.route('**/api/v1/actions*', async route => {
+      const response = await route.fetch()
+      const body = (await response.text()).replaceAll('"user":"ann"', '"user":"inv_0123abcd"')
+      await route.fulfill({ response, body })
+    })
+    await page.reload()
+    await page.getByText('A new node').waitFor()
+    await page.unrouteAll({ behavior: 'ignoreErrors' })
+  })
 })
