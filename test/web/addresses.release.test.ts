@@ -83,6 +83,8 @@ t.test('the address pages of the web console', { skip: noBrowser }, async t => {
     await page.getByRole('button', { name: 'Release 4' }).click()
     await page.getByRole('dialog').getByRole('button', { name: 'Release 4' }).click()
     await page.getByRole('button', { name: '10.87.1.12 held' }).waitFor()
+    const notice = page.locator('.notice').filter({ hasText: 'released' })
+    await notice.getByRole('button', { name: 'Undo' }).waitFor()
     await page.keyboard.press('Control+z')
     await last.waitFor()
   })
@@ -116,6 +118,8 @@ t.test('the address pages of the web console', { skip: noBrowser }, async t => {
     await panel.getByLabel('rack').fill('A4')
     await world.patch(path, { hostname: 'by-somebody-else' })
     await page.getByRole('button', { name: '10.87.1.50 used, by-somebody-else' }).waitFor()
+    await panel.getByRole('button', { name: 'Save' }).click()
+    await panel.getByText('Someone changed this item').waitFor()
     await panel.getByRole('button', { name: 'Save' }).click()
     await panel.getByRole('term').filter({ hasText: 'rack' }).waitFor()
     const changed = { hostname: 'by-somebody-else', custom_fields: { rack: 'A4' } }

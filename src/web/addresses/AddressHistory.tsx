@@ -82,21 +82,35 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
       <WhoHadIt vrf={network.vrf} ip={ip} />
       {error && <p className="wrong-word">{error.message}</p>}
       <ol>
-        {changes.map((change, index) => (
-          <li key={`${change.revision} ${change.n}`}>
-            <b>{change.user}</b> {t(labelOf(change))}
-            <OtherEnd change={change} vrf={network.vrf} />
-            {index === 0 && <UndoButton change={change} />}
-            <time className="quiet small" dateTime={change.time} title={exactTime(change.time)}>
-              {formatRelativeTime(change.time)}
-            </time>
-            <Differences change={change} />
-            {change.action.startsWith('ip_') && <HostDifferences change={change} />}
-          </li>
-        ))}
+        {changes
+          .filter((change, index) => !endsMacCorrection(change, changes[index + 1]))
+          .map((change, index) => (
+            <li key={`${change.revision} ${change.n}`}>
+              <b>{change.user}</b> {t(labelOf(change))}
+              <OtherEnd change={change} vrf={network.vrf} />
+              {index === 0 && <UndoButton change={change} />}
+              <time className="quiet small" dateTime={change.time} title={exactTime(change.time)}>
+                {formatRelativeTime(change.time)}
+              </time>
+              <Differences change={change} />
+              {change.action.startsWith('ip_') && <HostDifferences change={change} />}
+            </li>
+          ))}
       </ol>
     </section>
   )
+}
+
+/** A MAC address is corrected in two steps, of which the second only clears the conflict that the first leaves. */
+function endsMacCorrection(
+  { action, revision, before, after }: Change,
+  earlier: Change | undefined,
+): boolean {
+  const followsNewMac =
+    earlier?.revision === revision && earlier.before?.mac_address !== earlier.after?.mac_address
+  const hasFormerMacs = (image: FieldSnapshot | null): boolean =>
+    formatValue(image?.former_macs) !== ''
+  return action === 'ip_updated' && followsNewMac && hasFormerMacs(before) && !hasFormerMacs(after)
 }
 
 /** Where the host went or came from, if the change is half of a move. */

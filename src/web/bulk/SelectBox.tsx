@@ -75,7 +75,7 @@ const BulkActionBar = lazy(async () => ({
 
 type BarProps = {
   readonly kind: Kind
-  readonly listing?: Listing
+  readonly listing: Listing
   /** Given if the list has matches that are not loaded. */
   readonly matches?: Matches | undefined
 }

@@ -57,9 +57,8 @@ export type Listing = {
 }
 
 /** Drops rows from the selection when they leave the list, and all of them when the list is unmounted. */
-export function useSelectionWithin(kind: Kind, listing: Listing | undefined): void {
+export function useSelectionWithin(kind: Kind, { filter, ids: listed }: Listing): void {
   const current = useSelection()
-  const { filter, ids: listed } = listing ?? {}
   // These are layout effects, so that no click can act on the earlier selection.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the matches were those of the previous filter
   useLayoutEffect(() => {
@@ -68,7 +67,7 @@ export function useSelectionWithin(kind: Kind, listing: Listing | undefined): vo
   }, [kind, filter])
   useLayoutEffect(() => {
     const isTicked = current.kind === kind && current.ids.size > 0 && current.leftOut === undefined
-    if (!listed || !isTicked) return
+    if (!isTicked) return
     const ids = new Set(listed.filter(id => current.ids.has(id)))
     if (ids.size < current.ids.size) selection.set({ kind, ids })
   }, [kind, listed, current])

@@ -29,6 +29,8 @@ t.test("a network's page", { skip: noBrowser }, async t => {
     await undo.waitFor()
     t.match(await stored(), { mac_address: right })
     t.same(await conflicts(), [])
+    await panel(page).locator('.history ins').getByText(right).waitFor()
+    t.equal(await panel(page).getByText('changed it').count(), 1)
     await undo.click()
     await page.locator('.notice').getByText('Reverted').waitFor()
     t.match(await stored(), { mac_address: wrong })
@@ -70,6 +72,9 @@ t.test("a network's page", { skip: noBrowser }, async t => {
       await page.locator('.network-head').hover()
       await page.mouse.wheel(0, viewport.height)
       await page.waitForFunction("document.querySelector('.network-page').scrollTop > 0")
+      const legend = page.locator('.legend')
+      const needed = await legend.evaluate(one => one.scrollHeight)
+      t.ok(needed <= ((await legend.boundingBox())?.height ?? 0) + 1, 'the legend keeps its height')
       const box = await page.locator('.grid-half').boundingBox()
       t.ok((box?.height ?? 0) >= 250, `${viewport.width}: ${box?.height}`)
     }
