@@ -16,7 +16,7 @@ t.test('the Undo of a notice', { skip: noBrowser }, async t => {
   const blocks = () => world.get('api/v1/allocations?ip=10.99.0.0')
   const expectRefusedUndo = async (): Promise<void> => {
     await undoButton(page).click()
-    await page.getByRole('dialog', { name: 'One change cannot be undone' }).waitFor()
+    await page.getByRole('dialog', { name: 'The undo has a conflict' }).waitFor()
     await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click()
   }
 
