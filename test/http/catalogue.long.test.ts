@@ -1,6 +1,8 @@
 // Tag definitions and custom fields in the `/api` endpoints (the "office" API).
+
 import { t } from '../support/tap.js'
 import { startOffice, statusAndCode } from './subnet/office.js'
+import { taggedRevision } from './tagged-revision.js'
 
 const TAGS = '/api/tags'
 const FIELDS = '/api/custom-fields'
@@ -21,7 +23,7 @@ t.test('a tag is created, read, updated and deleted', async t => {
   const manager = await office.token('manager')
   const created = await office.callWithToken(manager, 'POST', TAGS, production)
   t.equal(created.status, 201)
-  t.strictSame(created.json, { id: 1, ...production, ...times })
+  t.strictSame(created.json, { id: 1, ...production, ...times, ...taggedRevision(created) })
   t.equal(created.headers.get('location'), `${TAGS}/1`)
   const nameOnly = await office.callWithToken(manager, 'POST', TAGS, { name: 'env=test' })
   t.match(nameOnly.json, { id: 2, name: 'env=test', color: null, description: null })
@@ -38,7 +40,12 @@ t.test('a tag is created, read, updated and deleted', async t => {
   const changed = await office.callWithToken(manager, 'PUT', `${TAGS}/1`, update, {
     'if-match': etag,
   })
-  t.strictSame(changed.json, { ...created.json, color: '#00ff00', description: null })
+  t.strictSame(changed.json, {
+    ...created.json,
+    color: '#00ff00',
+    description: null,
+    ...taggedRevision(changed),
+  })
   for (const method of ['PUT', 'DELETE']) {
     const body = method === 'PUT' ? update : undefined
     const answer = await office.callWithToken(manager, method, `${TAGS}/1`, body, {
@@ -61,7 +68,7 @@ t.test('a custom field is created, filtered by entity type, updated and deleted'
   const manager = await office.token('manager')
   const created = await office.callWithToken(manager, 'POST', FIELDS, department)
   t.equal(created.status, 201)
-  t.strictSame(created.json, { id: 1, ...department, ...times })
+  t.strictSame(created.json, { id: 1, ...department, ...times, ...taggedRevision(created) })
   t.equal(created.headers.get('location'), `${FIELDS}/1`)
   const select = { field_type: 'select', field_options: ['north', 'south'], is_required: true }
   const other = { entity_type: 'subnet', field_name: 'department', ...select }

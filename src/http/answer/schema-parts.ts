@@ -141,3 +141,6 @@ export const enumSchemaOf = <Name extends string>(
   list: NameCodes<Name>,
   notes: { readonly description?: string } = {},
 ) => Type.Unsafe<Name>(Type.String({ enum: [...list.names], ...notes }))
+
+/** For resources that had no `revision` in release 1.6.0: a client may send back an older copy, so it is not compared. */
+export const ignoredRevision = Type.Integer({ readOnly: true, description: 'For `If-Match`.' })

@@ -6,7 +6,12 @@ import {
   fieldEntities,
   fieldTypes,
 } from '../../ledger/index.js'
-import { enumSchemaOf, NAME_CHARS_MAX, singleLineOptions } from '../answer/schema-parts.js'
+import {
+  enumSchemaOf,
+  ignoredRevision,
+  NAME_CHARS_MAX,
+  singleLineOptions,
+} from '../answer/schema-parts.js'
 import { view, timestampField as viewTime } from '../answer/view.js'
 
 export const entityType = enumSchemaOf(fieldEntities, {
@@ -37,5 +42,5 @@ export const CustomField = view<CustomFieldRow>('CustomField', {
   field_options: [fieldOptions, field => field.fieldOptions],
   created_at: viewTime(field => field.createdMs),
   updated_at: viewTime(field => field.updatedMs),
-  revision: [Type.Integer({ description: 'For `If-Match`.' }), ({ revision }) => revision],
+  revision: [ignoredRevision, ({ revision }) => revision],
 })

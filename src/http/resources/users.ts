@@ -1,7 +1,7 @@
 // A user, as /api and /api/v1 show one.
 import { Type } from '@sinclair/typebox'
 import { roles, themes, type User as UserRow } from '../../ledger/index.js'
-import { enumSchemaOf, noExtraFields } from '../answer/schema-parts.js'
+import { enumSchemaOf, ignoredRevision, noExtraFields } from '../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, type ViewFields, view } from '../answer/view.js'
 
 const EMAIL_CHARS_MAX = 254
@@ -27,7 +27,7 @@ export const profileFields: ViewFields<UserRow> = {
 }
 
 export const revisionField: ViewFields<UserRow> = {
-  revision: [Type.Integer({ description: 'For `If-Match`.' }), ({ revision }) => revision],
+  revision: [ignoredRevision, ({ revision }) => revision],
 }
 
 export const Identity = Type.Object(

@@ -9,7 +9,7 @@ import {
   lossOfWebhook,
   type WebhookWithoutSecret,
 } from '../../ledger/index.js'
-import { description, stringOrNull } from '../answer/schema-parts.js'
+import { description, ignoredRevision, stringOrNull } from '../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, type ViewFields, view } from '../answer/view.js'
 import type { Call } from '../call.js'
 import type { TestSender } from '../ports.js'
@@ -71,7 +71,7 @@ export const stateFields: ViewFields<WebhookWithoutSecret, Call> = {
     isDisabledByFailures,
   ],
   has_authorization: [Type.Boolean(), ({ hasAuthorization }) => hasAuthorization],
-  revision: [Type.Integer({ description: 'For `If-Match`.' }), ({ revision }) => revision],
+  revision: [ignoredRevision, ({ revision }) => revision],
 }
 
 export function stoppedReasonOf(webhook: WebhookWithoutSecret, { app, view }: Call): Loss | null {

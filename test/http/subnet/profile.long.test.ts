@@ -1,6 +1,8 @@
 // What users can read and change about themselves under `/api/auth`: profile, password and permanent (API) tokens.
 // `office` is a test server for `/api`; `office.as(token, ...)` sends a request with that token.
+
 import { t } from '../../support/tap.js'
+import { taggedRevision } from '../tagged-revision.js'
 import { PASSWORD, startOffice, statusAndCode } from './office.js'
 
 const PROFILE = '/api/auth/profile'
@@ -18,6 +20,7 @@ t.test('a profile is read, and updated with If-Match', async t => {
     theme: 'light',
     created_at: '2024-01-15T10:30:00Z',
     updated_at: '2024-01-15T10:30:00Z',
+    ...taggedRevision(read),
   })
   const etag = String(read.headers.get('etag'))
   t.equal(

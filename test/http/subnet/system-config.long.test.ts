@@ -7,6 +7,7 @@ import { readSessions } from '../../../src/store/tables/session-rows.js'
 import { openGateway } from '../../support/store-gateway.js'
 import { t } from '../../support/tap.js'
 import { Harness } from '../harness.js'
+import { taggedRevision } from '../tagged-revision.js'
 import { startOffice, statusAndCode } from './office.js'
 
 const PATH = '/api/system/config'
@@ -32,10 +33,13 @@ t.test('settings have defaults, can be partly updated, and are reset by null', a
   const office = await startOffice(t)
   const admin = await office.token('admin')
   const fresh = await office.callWithToken(admin, 'GET', PATH)
-  t.strictSame([fresh.status, fresh.json], [200, defaults])
+  t.strictSame([fresh.status, fresh.json], [200, { ...defaults, ...taggedRevision(fresh) }])
   const ifMatch = { 'if-match': String(fresh.headers.get('etag')) }
   const changed = await office.callWithToken(admin, 'PUT', PATH, example, ifMatch)
-  t.strictSame([changed.status, changed.json], [200, { ...defaults, ...example }])
+  t.strictSame(
+    [changed.status, changed.json],
+    [200, { ...defaults, ...example, ...taggedRevision(changed) }],
+  )
   t.equal(
     statusAndCode(await office.callWithToken(admin, 'PUT', PATH, example, ifMatch)),
     '412 REVISION_MISMATCH',
@@ -49,6 +53,7 @@ t.test('settings have defaults, can be partly updated, and are reset by null', a
     ...example,
     backup_retention_days: 7,
     smtp_host: null,
+    ...taggedRevision(changedAgain),
   })
   const read = await office.callWithToken(admin, 'GET', PATH)
   t.strictSame(read.json, changedAgain.json)

@@ -1,5 +1,7 @@
 // `/api/users`: user management by admins, and what other users may see.
+
 import { t } from '../../support/tap.js'
+import { taggedRevision } from '../tagged-revision.js'
 import { PASSWORD, startOffice, statusAndCode } from './office.js'
 
 const USERS = '/api/users'
@@ -29,6 +31,8 @@ t.test('a user is created, read, updated and deleted', async t => {
     identity: null,
     groups: [],
     tokens_until: null,
+    locked_until: null,
+    ...taggedRevision(created),
   })
   t.equal(created.headers.get('location'), `${USERS}/4`)
   t.equal((await office.login('newuser', 'password123')).status, 200)

@@ -49,7 +49,7 @@ t.test("the URL of a webhook in Slack's format is a secret", async t => {
   const copy = await ask('POST', PATH, { url: shown.url, format: 'slack' })
   t.match(copy.json.error, /whole URL/, 'the shown URL cannot be copied to a new webhook')
   const moved = await ask('PATCH', HOOK, { url: `${url}/hidden-too` })
-  t.strictSame(moved.json, { ...shown, has_authorization: false })
+  t.strictSame(moved.json, { ...shown, has_authorization: false, revision: moved.json.revision })
   const history = await ipam.callAs('admin', 'GET', '/api/audit-logs')
   t.match(JSON.stringify(history.json), /127\.0\.0\.1:9\/\*\*\*/)
   t.notMatch(JSON.stringify(history.json), /hidden|sealed/)

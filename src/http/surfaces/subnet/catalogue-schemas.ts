@@ -7,6 +7,7 @@ import type { SettingsWithoutSecrets } from '../../../ledger/index.js'
 import { becauseIt } from '../../../lib/index.js'
 import {
   description,
+  ignoredRevision,
   NAME_CHARS_MAX,
   noExtraFields,
   singleLineOptions,
@@ -44,7 +45,7 @@ export const Tag = Type.Object(
     description: stringOrNull,
     created_at: time,
     updated_at: time,
-    revision: Type.Integer({ description: 'For `If-Match`.' }),
+    revision: ignoredRevision,
   },
   { title: 'Tag', ...noExtraFields },
 )
@@ -103,7 +104,7 @@ export const SystemConfig = view<SettingsWithoutSecrets>('SystemConfig', {
   smtp_from: [stringOrNull, settings => settings.smtpFrom],
   alert_email: [stringOrNull, settings => settings.alertEmail],
   backup_retention_days: [Type.Integer(days), settings => settings.backupRetentionDays],
-  revision: [Type.Integer({ description: 'For `If-Match`.' }), ({ revision }) => revision],
+  revision: [ignoredRevision, ({ revision }) => revision],
 })
 
 const email = Type.String({
