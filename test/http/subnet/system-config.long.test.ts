@@ -76,6 +76,7 @@ t.test(
     const cleared = await office.callWithToken(admin, 'PUT', PATH, { smtp_password: null })
     t.equal(cleared.json.smtp_password, null)
     t.equal(settings().smtpPassword, null)
+    t.equal((await office.callWithToken(admin, 'PUT', PATH, json)).status, 200, 'an older copy too')
   },
 )
 

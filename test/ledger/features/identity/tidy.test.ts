@@ -9,6 +9,7 @@ import {
 } from '../../../support/ledger-rows-webhooks.js'
 import { t } from '../../../support/tap.js'
 import { worldOfUsers } from '../../users.js'
+import { World } from '../../world.js'
 
 const tidy = (set: Partial<Command<'personal.tidy'>>): Command<'personal.tidy'> => ({
   type: 'personal.tidy',
@@ -44,7 +45,8 @@ t.test('old delivery attempts and jobs are deleted', async t => {
 })
 
 t.test('the webhooks and jobs of a deleted user are deleted', async t => {
-  const world = worldOfUsers()
+  // From command version 21, the deletion of the user takes the webhooks with it.
+  const world = worldOfUsers(new World(true, 20))
   const { webhooks, jobs } = world.rows
   for (const userId of [2, 3]) {
     webhooks.saveWebhook(webhookRow({ id: userId, userId }))
