@@ -158,7 +158,7 @@ t.test('invalid fields are refused and named; a password is not echoed', async t
     t.equal(answer.json.error.details.field, field ?? 'body', row)
     t.notMatch(answer.text, 'hunter2')
   }
-  t.strictSame((await office.callWithToken(admin, 'GET', PATH)).json, defaults)
+  t.strictSame((await office.callWithToken(admin, 'GET', PATH)).json, { ...defaults, revision: 0 })
   const zh = { 'accept-language': 'zh' }
   const answer = await office.callWithToken(admin, 'PUT', PATH, { smtp_host: 'no host' }, zh)
   t.strictSame(answer.json.error.details, { field: 'smtp_host', reason: '必须是主机名或IP地址' })
