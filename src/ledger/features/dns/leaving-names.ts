@@ -16,6 +16,8 @@ const NAMES_SHOWN_MAX = 5
 /** Call this before the zone is written. */
 export function warnOfLeavingNames(context: CommandContext, before: Zone, after: Zone): void {
   if (context.version < LEAVING_NAMES_VERSION || networksOnlyIn(before, after).length === 0) return
+  // The undo of a move edits the zone while its hosts are still at their new place, although they return with it.
+  if (context.isUndo) return
   const zones = zonesAfter(context.state.zones, [{ before, after }])
   const { hosts, isComplete } = hostsLeaving(context, before, after)
   const names = new Set<string>()
