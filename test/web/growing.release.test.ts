@@ -25,6 +25,13 @@ async function tick(page: Page, name: RegExp): Promise<void> {
   await page.getByRole('checkbox', { name, checked: true }).waitFor()
 }
 
+/** The undo deletes the new reverse zone and the new grant, so it asks first. */
+async function undo(page: Page): Promise<void> {
+  await button(page, 'Undo').click()
+  const question = page.getByRole('dialog', { name: 'Undo this action?' })
+  await question.getByRole('button', { name: 'Undo', exact: true }).click()
+}
+
 t.setTimeout(600_000)
 
 t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }, async t => {
@@ -96,7 +103,7 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
     t.notMatch(await effects.textContent(), 'loses access')
     t.equal(await page.locator('.reaches-others').count(), 0, 'she gains only free space')
     await resize()
-    await button(page, 'Undo').click()
+    await undo(page)
     await button(page, `Edit ${SMALL}`).waitFor()
     await page.getByText('255.255.254.0').waitFor({ state: 'detached' })
     t.strictSame(await state(), before)
@@ -115,7 +122,7 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
       .locator('.deeds')
       .getByText(new RegExp(`^gave .+ on ${LARGE}`))
       .waitFor()
-    await button(page, 'Undo').click()
+    await undo(page)
     await row(page, `undid “resized network ${SMALL}`).nth(2).waitFor()
     t.strictSame(await state(), before)
   })

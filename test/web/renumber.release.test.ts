@@ -80,6 +80,8 @@ t.test('a host is allocated without a slip, and moved', { skip: noBrowser }, asy
   await click('Move 2', form)
   await page.getByRole('link', { name: '10.3.0.2' }).waitFor({ state: 'detached' })
   await click('Undo', page.locator('.notice'))
+  // This undo releases two addresses, so it asks first.
+  await click('Undo', page.getByRole('dialog', { name: 'Undo this action?' }))
   await page.getByRole('link', { name: '10.3.0.2' }).waitFor()
   t.same(await ips('db'), ['10.3.0.2'])
 })

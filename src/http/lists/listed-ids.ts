@@ -16,7 +16,7 @@ export const idsParameter = (meaning: string, example: string) =>
     Type.String({
       maxLength: 8000,
       examples: [example],
-      description: `${meaning} Up to ${IDS_MAX} ids, comma-separated; unknown ones are left out. It takes no other parameter.`,
+      description: `${meaning} Up to ${IDS_MAX} ids, comma-separated; unknown ones are left out. It takes no other parameter, except a \`limit\` that has room for all of them.`,
     }),
   )
 
@@ -34,10 +34,12 @@ export async function answerListedIds(
   query: Readonly<Record<string, unknown>>,
   { name, entity, render }: ListedIds,
 ): Promise<Answer> {
-  const other = Object.keys(query).find(key => key !== name && query[key] !== undefined)
+  const texts = new Set(splitCommaList(String(query[name])))
+  // Clients that page through every list always send a limit. The answer has no further pages, so all rows must fit.
+  const allowed = Number(query.limit) >= texts.size ? [name, 'limit'] : [name]
+  const other = Object.keys(query).find(key => !allowed.includes(key) && query[key] !== undefined)
   if (other !== undefined)
     throw invalidValueError(other, query[other], `it cannot be combined with ${name}`)
-  const texts = new Set(splitCommaList(String(query[name])))
   if (texts.size > IDS_MAX)
     throw invalidValueError(name, query[name], `it must have at most ${IDS_MAX} ids`)
   const rows: string[] = []

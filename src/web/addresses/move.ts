@@ -29,7 +29,7 @@ export async function move(old: Allocation, to: Destination): Promise<void> {
   const moved = await call(moveOf(old, to), { action })
   await refreshAll()
   follow(old, moved)
-  announce(action, t('addressMoved', { from: old.ip, to: moved.ip }), () => follow(moved, old))
+  announce(action, t('addressMoved', { from: old.ip, to: moved.ip }), () => followBack(moved, old))
 }
 
 export type Move<Host = Pick<Allocation, 'id'>> = readonly [Host, Destination]
@@ -45,7 +45,9 @@ export async function moveBoth(moves: readonly [Move<Allocation>, Move]): Promis
   const [moved, otherMoved] = allocations as readonly [Allocation, Allocation]
   await refreshAll()
   follow(old, moved)
-  announce(action, t('bothMoved', { ip: moved.ip, other: otherMoved.ip }), () => follow(moved, old))
+  announce(action, t('bothMoved', { ip: moved.ip, other: otherMoved.ip }), () =>
+    followBack(moved, old),
+  )
 }
 
 /** All or none. */
@@ -62,6 +64,11 @@ export async function refreshAll(): Promise<void> {
   await queryClient.invalidateQueries({ queryKey: ['addresses'] })
   // What was kept of another page would show the address as free, and open the form that allocates it.
   queryClient.removeQueries({ queryKey: ['addresses'], type: 'inactive' })
+}
+
+/** The cached page of the old network still shows the address as free, so it is dropped first. */
+function followBack(moved: Allocation, old: Allocation): void {
+  void refreshAll().then(() => follow(moved, old))
 }
 
 /** Unless the user has gone elsewhere. */

@@ -168,6 +168,8 @@ export async function prepareSamples(server: CompanyServer): Promise<Samples> {
       'ip ip_address primary_ip4 primary_ip6 address contains from first last requested_ip /api/v1/networks/:id/sightings?after',
     ),
     ...same(host.mac_address, 'mac mac_address client'),
+    ...same(host.id, 'other_family_of /api/v1/allocations?ids'),
+    '/api/v1/reservations?ids': 'reservation-1',
     ...same(subnet, 'cidr prefix network /api/v1/networks/tree?contains'),
     ...same(cidr, 'overlaps parent within within_include'),
     ...same(
