@@ -91,6 +91,8 @@ export const lists: { readonly [path: string]: List } = {
       all: WIDENS,
       vrf: NOT_SHOWN,
       conflict: NOT_SHOWN,
+      ids,
+      other_family_of: WIDENS,
     },
   },
   '/api/v1/addresses': {
@@ -152,7 +154,7 @@ export const lists: { readonly [path: string]: List } = {
       }),
     },
   },
-  '/api/v1/reservations': { rules: { expires_before: expiry } },
+  '/api/v1/reservations': { rules: { ids, expires_before: expiry } },
   '/api/v1/vlans': {
     base: 'bare=false',
     rules: {

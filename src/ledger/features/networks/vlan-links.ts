@@ -65,23 +65,32 @@ function isUsedBare(context: Lookup, vlanId: number): boolean {
 }
 
 /**
- * Returns a function that counts the unallocated numbers of a pool that `lowestFreeNumber` skips. It examines the
- * networks of each number only once, so that one such function serves a whole list of pools.
+ * Returns a function that counts the unallocated numbers of a pool that `lowestFreeNumber` skips. The pools of
+ * different sites usually have the same range, so it remembers for each range which numbers it need not examine again.
  */
 export function bareVlanCounter(
   context: Lookup & Pick<CommandContext, 'version'>,
 ): (pool: NumberPool) => number {
   const { numbers, space, version } = context
-  const known = new Map<number, boolean>()
+  const candidatesByRange = new Map<string, readonly number[]>()
   return pool => {
     if (pool.kind !== 'vlan') return 0
-    let count = 0
-    for (const number of space.vlans.numbers()) {
-      if (number < pool.rangeStart || number > pool.rangeEnd) continue
-      if (numbers.holder(pool, number, version) !== null) continue
-      if (!known.has(number)) known.set(number, isUsedBare(context, number))
-      if (known.get(number)) count++
+    const { rangeStart, rangeEnd } = pool
+    const range = `${rangeStart}-${rangeEnd}`
+    const candidates = candidatesByRange.get(range) ?? space.vlans.numbersIn(rangeStart, rangeEnd)
+    if (candidates.length === 0) {
+      candidatesByRange.set(range, candidates)
+      return 0
     }
+    const remaining: number[] = []
+    let count = 0
+    for (const number of candidates) {
+      const isAllocated = numbers.holder(pool, number, version) !== null
+      if (!isAllocated && !isUsedBare(context, number)) continue
+      remaining.push(number)
+      if (!isAllocated) count++
+    }
+    candidatesByRange.set(range, remaining)
     return count
   }
 }

@@ -6,9 +6,14 @@ export class VlanUsers {
   readonly #byNumber = new Map<number, Set<NetworkNode>>()
   readonly #byLink = new Map<number, Set<NetworkNode>>()
 
-  /** The numbers that networks have or once had, in no fixed order. */
-  numbers(): Iterable<number> {
-    return this.#byNumber.keys()
+  /** The numbers of the range that networks have or once had, in no fixed order. It scans the smaller of the two sets. */
+  numbersIn(first: number, last: number): number[] {
+    const length = last - first + 1
+    if (length > this.#byNumber.size)
+      return [...this.#byNumber.keys()].filter(number => first <= number && number <= last)
+    return Array.from({ length }, (_, index) => first + index).filter(one =>
+      this.#byNumber.has(one),
+    )
   }
 
   /** In no fixed order. */

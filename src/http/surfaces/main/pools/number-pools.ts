@@ -1,5 +1,6 @@
 // /api/v1/number-pools: pools of route targets, route distinguishers, VLAN ids and AS numbers.
 
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type Static, Type } from '@sinclair/typebox'
 import type { NumberKind, NumberPool } from '../../../../ledger/index.js'
 import { omitUndefined } from '../../../../lib/index.js'
@@ -101,7 +102,8 @@ const listPools = defineRoute({
       const figures = reads.numberFigures(pool.id)
       if (figures === null) return null
       const next = reads.nextNumber(pool.id)
-      return schemas.NumberPool.toJson(pool, { ...figures, next, bare: countBare(pool) })
+      const bare = figures.available === 0 ? 0 : countBare(pool)
+      return schemas.NumberPool.toJson(pool, { ...figures, next, bare })
     }
     const [site] = wantedLabelsOf(query, reads)
     if (Object.keys(PoolSearch.properties).some(name => name in query)) {
@@ -114,12 +116,24 @@ const listPools = defineRoute({
       return answerList(call, query, inMemoryList(poolsOfSite(site, kinds, reads), render))
     return answerList(call, query, {
       page: page => reads.numberPoolPage(kinds, page),
-      scan: signal => scans.numberPools(kinds, signal),
+      scan: signal => inSmallSlices(scans.numberPools(kinds, signal)),
       idOf: pool => pool.id,
       render,
     })
   },
 })
+
+/** Each pool's usage takes several reads, so a whole slice of the scan would keep other requests waiting. */
+async function* inSmallSlices(
+  slices: AsyncIterable<readonly NumberPool[]>,
+): AsyncGenerator<NumberPool[]> {
+  const poolsPerTurn = 200
+  for await (const pools of slices)
+    for (let start = 0; start < pools.length; start += poolsPerTurn) {
+      if (start > 0) await nextTurn()
+      yield pools.slice(start, start + poolsPerTurn)
+    }
+}
 
 const createPool = defineRoute({
   method: 'POST',
