@@ -119,7 +119,7 @@ t.test('bulk editing', { skip: noBrowser }, async t => {
     await page.getByRole('textbox', { name: 'Filter' }).fill('')
     await field(page, 'VLAN').fill('9999')
     await button(page, 'Preview').click()
-    t.match(await bar(page).getByRole('alert').textContent(), / for vlan_id: .*4094/)
+    t.match(await bar(page).getByRole('alert').textContent(), / for VLAN: .*4094/)
     await field(page, 'Change VLAN').uncheck()
     await field(page, 'Site').fill('Berlin')
     await field(page, 'Change Tenant').check()
