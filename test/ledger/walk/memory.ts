@@ -36,7 +36,7 @@ export function loadLedger(db: Database, rows: LedgerRows): Ledger {
 /** The part that a refused transaction has to roll back. Each line begins with its subject. */
 export function spaceLines(ledger: Ledger): string[] {
   // Some counters show in no query until a later command trips over them.
-  const { space } = Reflect.get(ledger, 'state') as LedgerState
+  const { space, identities } = Reflect.get(ledger, 'state') as LedgerState
   // A hidden network that holds nothing is kept, and must be empty.
   const hidden = ledger.vrfs().flatMap(({ id }) => space.outside.ofVrf(id))
   const nodes = [...space.allNodes(), ...hidden].sort((a, b) => a.network.id - b.network.id)
@@ -87,7 +87,10 @@ export function spaceLines(ledger: Ledger): string[] {
     const users = ledger.plan.networksWithVlanNumber(vlanId)
     return `vlan ${vlanId}: ${users.map(user => `${user.id} at ${user.revision} in ${ledger.plan.vlanOf(user)?.claim.id}`)}`
   })
-  return [...networks, ...vlans, ...numbers, ...vrfs, ...tags, ...defined]
+  const tokens: string[] = identities
+    .apiTokens()
+    .map(({ id, revision, isLogin }) => `token ${id} at ${revision}: login ${isLogin}`)
+  return [...networks, ...vlans, ...numbers, ...vrfs, ...tags, ...defined, ...tokens]
 }
 
 /** All of it but the cluster's identity and the zones' serials, which a restore changes. */

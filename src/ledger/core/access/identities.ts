@@ -192,20 +192,20 @@ export class Identities implements IdentityView {
     return ids.map(id => this.#apiTokens.get(id)).filter(token => token !== undefined)
   }
 
-  apiTokens(): Iterable<ApiToken> {
-    return this.#apiTokens.values()
+  /** In id order. The map's own order differs between nodes, because a dry run removes a token and adds it again. */
+  apiTokens(): readonly ApiToken[] {
+    return [...this.#apiTokens.values()].sort((a, b) => a.id - b.id)
   }
 
   saveApiToken(token: ApiToken): void {
+    this.#rememberApiToken(token.id)
     this.#putApiToken(token)
     this.#rows.apiTokens.save(token)
   }
 
-  deleteApiToken({ id, hash, userId }: ApiToken): void {
-    this.#forgetScopesOf(id)
-    this.#apiTokens.delete(id)
-    this.#apiTokenIdsByUser.get(userId)?.delete(id)
-    this.#apiTokenIdsByHash.delete(hash)
+  deleteApiToken({ id }: ApiToken): void {
+    this.#rememberApiToken(id)
+    this.#dropApiToken(id)
     this.#rows.apiTokens.delete(id)
   }
 
@@ -292,6 +292,24 @@ export class Identities implements IdentityView {
     if (user.identity !== null) this.#userIdsByIdentity.set(identityKey(user.identity), user.id)
     this.#users.set(user.id, user)
     this.#userIdsByName.set(nameKey(user.username), user.id)
+  }
+
+  /** An edit of a user can end login tokens, so a dry run or a refused transaction must be able to put them back. */
+  #rememberApiToken(id: number): void {
+    const former: ApiToken | null = this.apiToken(id)
+    this.#undo.push((): void => {
+      if (former === null) this.#dropApiToken(id)
+      else this.#putApiToken(former)
+    })
+  }
+
+  #dropApiToken(id: number): void {
+    const token: ApiToken | null = this.apiToken(id)
+    if (token === null) return
+    this.#forgetScopesOf(id)
+    this.#apiTokens.delete(id)
+    this.#apiTokenIdsByUser.get(token.userId)?.delete(id)
+    this.#apiTokenIdsByHash.delete(token.hash)
   }
 
   #forgetScopesOf(tokenId: number): void {

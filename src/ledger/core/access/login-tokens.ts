@@ -34,7 +34,7 @@ export function isUndeclaredLogin(token: Omit<ApiToken, 'isLogin'>): boolean {
  */
 export function adoptEarlierLoginTokens(context: CommandContext): void {
   const { identities, rows } = context
-  const tokens = [...identities.apiTokens()].filter(isUndeclaredLogin).sort((a, b) => a.id - b.id)
+  const tokens = identities.apiTokens().filter(isUndeclaredLogin)
   if (tokens.length === 0) return
   const newPasswords = rows.recentChanges('user.password-changed', HISTORY_SEARCHED)
   for (const token of tokens) {

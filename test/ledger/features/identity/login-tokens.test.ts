@@ -1,10 +1,11 @@
 // Which tokens count as those of `ipam login`, and which changes of their user end them.
 
-import type { Command } from '../../../../src/ledger/index.js'
+import type { Command, Outcome, Request } from '../../../../src/ledger/index.js'
 import { t } from '../../../support/tap.js'
 import { GENESIS, HOUR_MS, World } from '../../world.js'
 
 type TokenFields = Partial<Extract<Command, { type: 'api-token.create' }>>
+type UserUpdate = Command<'user.update'>
 
 const ANNA = 2
 /** What the CLI of 1.6.0 sends. */
@@ -29,13 +30,17 @@ function addToken(world: World, hash: string, fields: TokenFields): void {
   world.result({ type: 'api-token.create', hash, ...defaults, ...fields })
 }
 
-function update(set: Extract<Command, { type: 'user.update' }>['set']): Command {
+function update(set: UserUpdate['set']): UserUpdate {
   return { type: 'user.update', id: ANNA, ifRevision: null, set }
 }
 
 function link(subject: string | null): Command {
   const identity = subject === null ? null : { issuer: 'ldap', subject }
   return { type: 'user.link', id: ANNA, identity }
+}
+
+function rehearse(world: World, request: Request): Outcome {
+  return world.ledger.rehearse(request, { revision: world.revision + 1, timeMs: world.timeMs })
 }
 
 function hashesLeft(world: World): string[] {
@@ -101,4 +106,42 @@ t.test('an upgrade marks earlier logins, and ends those of a former password', a
   t.strictSame(hashesLeft(world), ['of another user', 'api', 'current'])
   world.result(update({ passwordHash: 'third' }))
   t.strictSame(hashesLeft(world), ['of another user', 'api'])
+})
+
+t.test('a dry run or a refused transaction ends no login token', async t => {
+  const world: World = worldWithAnna()
+  addToken(world, 'login', { isLogin: true })
+  const deactivation: UserUpdate = update({ isActive: false })
+  t.ok(rehearse(world, world.request(deactivation)).ok)
+  t.strictSame(hashesLeft(world), ['login'], 'after the dry run')
+  world.refusal({ type: 'transaction', steps: [deactivation, { ...deactivation, id: 99 }] })
+  t.ok(world.ledger.identities().apiTokenByHash('login'), 'after the refusal')
+
+  world.result(deactivation)
+  t.equal(world.reopened().identities().apiTokenByHash('login'), null, 'the real change ends it')
+})
+
+t.test('a dry run that would raise the command version adopts no login token', async t => {
+  const world: World = worldWithAnna(20)
+  addToken(world, 'stale', UNDECLARED)
+  world.result(update({ passwordHash: 'second' }))
+  addToken(world, 'current', UNDECLARED)
+  t.ok(rehearse(world, world.request(update({ email: 'c@d' }), { version: 21 })).ok)
+  t.strictSame(
+    world.ledger.identities().apiTokensOf(ANNA),
+    world.reopened().identities().apiTokensOf(ANNA),
+  )
+})
+
+t.test('a dry run does not change the order in which expired tokens end', async t => {
+  const world: World = worldWithAnna()
+  addToken(world, 'login', { isLogin: true, ttlMs: HOUR_MS })
+  addToken(world, 'api', { ttlMs: HOUR_MS })
+  rehearse(world, world.request(update({ isActive: false })))
+  world.timeMs += 2 * HOUR_MS
+  world.result({ type: 'identity.tidy', rowsMax: 10, failuresBeforeMs: 0 })
+  t.strictSame(
+    world.lastChanges().map(({ entityId }) => entityId),
+    [1, 2],
+  )
 })
