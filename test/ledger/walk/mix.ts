@@ -2,6 +2,7 @@
 // others missing, so that a rare meeting is not always prevented by the same frequent command (swarm testing).
 
 import {
+  type Change,
   type Command,
   isSweepDue,
   RESTORE_VERSION,
@@ -202,9 +203,13 @@ export function undoOfLastChange(draw: Draw): Command {
 function undoOfRecentChange(draw: Draw, amongLast = UNDONE_CHANGES_MAX): Command {
   const recent = draw.reads.changesBefore(null, UNDONE_CHANGES_MAX)
   const revision = draw.pick(recent.slice(0, amongLast))?.revision
+  const own: Change[] = recent.filter(one => one.revision === revision)
+  // The product undoes a site's rename only with another rename, which `undo/product-plans.ts` draws. Steps for its single
+  // objects would move a part of the site to the former name, and no request can send those as an undo.
+  const isRename: boolean = own.some(({ action }) => action === 'site.renamed')
   const changes = new Map<string, NetChange>()
   // Newest first, so an entity's earlier change only moves `before` back.
-  for (const change of recent.filter(one => one.revision === revision)) {
+  for (const change of isRename ? [] : own) {
     const key = `${change.entity} ${change.entityId}`
     changes.set(key, { ...change, id: change.entityId, ...changes.get(key), before: change.before })
   }
