@@ -24,7 +24,7 @@ export const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'edit',
-    description: 'change the details of an allocation or a reservation',
+    description: 'change the details of allocations and reservations',
     load: async io => (await import('./commands/addresses/edit.js')).editCommand(io),
   },
   {

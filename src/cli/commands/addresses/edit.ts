@@ -1,7 +1,12 @@
-// ipam edit, renew: change an allocation or a reservation.
+// ipam edit, renew: change allocations and reservations.
 import { Command, Option } from 'commander'
 import type { Api, Client } from '../../../client/index.js'
-import { type BothOptions, takeOneOrBoth, withBothOption } from '../../both-families.js'
+import {
+  type Asking,
+  type BothOptions,
+  takeOneOrBoth,
+  withBothOption,
+} from '../../both-families.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { readAllocation } from '../../host-names.js'
@@ -23,49 +28,89 @@ import {
 } from '../details.js'
 import { addressesOf, fqdnText, warnOfDuplicateMac } from './allocation.js'
 
-function newCommand(name: string): Command {
+type EditOptions = HostOptions &
+  Scope &
+  BothOptions & { readonly reason?: string; readonly force?: true }
+
+/** `name` is what the user calls the allocation or reservation. */
+type Target = { readonly id: string; readonly name: string }
+
+type Patches = {
+  readonly allocation: Api.AllocationPatch
+  readonly reservation: Api.ReservationPatch
+}
+
+type Edited = Api.Allocation | Api.Reservation
+
+function newCommand(name: string, argument: string): Command {
   return withClientOptions(new Command(name))
     .addArgument(
-      named('<id-or-ip>', 'allocations', 'such as web-1, alloc-7, reservation-2 or 10.0.0.5'),
+      named(argument, 'allocations', 'such as web-1, alloc-7, reservation-2 or 10.0.0.5'),
     )
     .option('-n, --network <id>', 'network to look up the address in: its id or its CIDR')
     .option('--vrf <name>', 'VRF to look up the address in')
 }
 
 export function editCommand(io: ProcessIo): Command {
-  const command = withHostOptions(newCommand('edit'))
+  const command = withHostOptions(newCommand('edit', '<id-or-ip...>'))
     .option('--reason <text>', 'reason for the reservation')
     .option(
       '--force',
       'change the MAC address although its DHCP lease is running; use only if that device is gone',
     )
-    .addHelpText('after', "\nAn empty value clears a field: --owner '' or --field rack=")
-  withBothOption(command, 'apply to both addresses of a dual-stack host')
-  type Options = HostOptions & Scope & BothOptions & { reason?: string; force?: true }
-  return command.action(async (name: string, options: Options) => {
-    const { client, output } = contextOf(command, io)
-    const reason = textOrNull(options.reason)
-    const details = await hostDetailsOf(client, options)
-    const body = requireChange({ ...details, reason })
-    const taken = await takeOneOrBoth({ client, output, io }, options, 'Change', () =>
-      resolveHolderId(client, name, options),
+    .addHelpText(
+      'after',
+      "\nSeveral hosts are changed together, or not at all.\nAn empty value clears a field: --owner '' or --field rack=",
     )
-    if ('id' in taken && isReservation(taken.id)) {
-      const answer = await updateReservation(client, taken.id, body)
-      return show(output, answer, row => `${addressesOf(row)} changed.`)
+  withBothOption(command, 'apply to both addresses of a dual-stack host')
+  return command.action(async (names: readonly string[], options: EditOptions) => {
+    const { client, output } = contextOf(command, io)
+    if (names.length > 1 && (options.hostname || options.mac))
+      throw new UsageError('a --hostname or --mac is for one host; edit each of them separately')
+    const details = await hostDetailsOf(client, options)
+    const patches: Patches = {
+      reservation: requireChange({ ...details, reason: textOrNull(options.reason) }),
+      allocation: { ...details, force: options.force },
     }
-    if (reason !== undefined)
-      throw new UsageError(`${name} is allocated, and only a reservation has a --reason`)
-    const patch = { ...details, force: options.force }
+    const targets = await findTargets({ client, output, io }, names, options)
+    const [first] = targets
+    const isList = names.length > 1 || targets.length > 1 || options.both
     const answer =
-      'id' in taken
-        ? await updateAllocation(client, taken.id, patch)
-        : await updateTogether(client, taken.addresses, patch)
+      first === undefined || isList
+        ? await updateTogether(client, targets, patches)
+        : await updateOne(client, first.id, patches)
     const rows = [answer].flat()
-    const lineOf = (row: Api.Allocation) => `${addressesOf(row)} changed.${fqdnText(row)}`
+    const lineOf = (row: Edited): string =>
+      `${addressesOf(row)} changed.${isAllocation(row) ? fqdnText(row) : ''}`
     await show(output, answer, () => rows.map(lineOf).join('\n'))
-    if (details.mac_address) for (const row of rows) await warnOfDuplicateMac(client, row, io)
+    if (details.mac_address)
+      for (const row of rows.filter(isAllocation)) await warnOfDuplicateMac(client, row, io)
   })
+}
+
+/** A host that is named twice is changed once. @throws UsageError, RefusedError */
+async function findTargets(
+  asking: Asking,
+  names: readonly string[],
+  options: EditOptions,
+): Promise<Target[]> {
+  const targets = new Map<string, Target>()
+  for (const name of names) {
+    const taken = await takeOneOrBoth(asking, options, 'Change', () =>
+      resolveHolderId(asking.client, name, options),
+    )
+    if (options.reason !== undefined && !('id' in taken && isReservation(taken.id)))
+      throw new UsageError(`${name} is allocated, and only a reservation has a --reason`)
+    if ('id' in taken) targets.set(taken.id, { id: taken.id, name })
+    else for (const { id, ip } of taken.addresses) targets.set(id, { id, name: ip })
+  }
+  return [...targets.values()]
+}
+
+function updateOne(client: Client, id: string, patches: Patches): Promise<Edited> {
+  return isReservation(id)
+    ? updateReservation(client, id, patches.reservation)
+    : updateAllocation(client, id, patches.allocation)
 }
 
 async function updateAllocation(
@@ -82,14 +127,27 @@ async function updateAllocation(
 
 async function updateTogether(
   client: Client,
-  addresses: readonly Api.Allocation[],
-  body: Api.AllocationPatch,
-): Promise<Api.Allocation[]> {
+  targets: readonly Target[],
+  patches: Patches,
+): Promise<Edited[]> {
+  const stepsOf = (id: string): Api.Transaction['steps'] =>
+    isReservation(id)
+      ? [{ update_reservation: { id, ...patches.reservation } }]
+      : updateSteps(id, patches.allocation)
   await applyNamedSteps(
     client,
-    addresses.flatMap(({ id, ip }) => updateSteps(id, body).map(step => [ip, step] as const)),
+    targets.flatMap(({ id, name }) => stepsOf(id).map(step => [name, step] as const)),
   )
-  return Promise.all(addresses.map(({ id }) => readAllocation(client, id)))
+  const rows: Edited[] = []
+  // One request at a time, because a long list would otherwise open a connection for each host.
+  for (const { id } of targets) rows.push(await readEdited(client, id))
+  return rows
+}
+
+function readEdited(client: Client, id: string): Promise<Edited> {
+  return isReservation(id)
+    ? client.call({ method: 'GET', path: '/api/v1/reservations/{id}', params: { id } })
+    : readAllocation(client, id)
 }
 
 function updateSteps(id: string, body: Api.AllocationPatch): Api.Transaction['steps'] {
@@ -100,7 +158,7 @@ function updateSteps(id: string, body: Api.AllocationPatch): Api.Transaction['st
 }
 
 export function renewCommand(io: ProcessIo): Command {
-  const command = withExpiryOptions(newCommand('renew')).addOption(
+  const command = withExpiryOptions(newCommand('renew', '<id-or-ip>')).addOption(
     new Option('--forever', 'never expire').conflicts(['ttlHours', 'until']),
   )
   return command.action(
@@ -127,6 +185,10 @@ export function renewCommand(io: ProcessIo): Command {
 
 function isReservation(id: string): boolean {
   return id.startsWith('reservation-')
+}
+
+function isAllocation(row: Edited): row is Api.Allocation {
+  return !isReservation(row.id)
 }
 
 function updateReservation(
