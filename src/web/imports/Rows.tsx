@@ -68,7 +68,9 @@ export function Rows({ importJob, result, mayChange }: Props): ReactNode {
   const firstWithCells = rows?.find(({ cells }) => cells !== null)
   return (
     <div className="import-rows" aria-busy={useIsPlanning()}>
-      {isTable && mayChange && <p className="quiet small">{t('importCellsHint')}</p>}
+      {mayChange && (
+        <p className="quiet small">{t(isTable ? 'importCellsHint' : 'importFileHint')}</p>
+      )}
       {isPhone && isTable && mayChange && <ColumnMapping columns={columns} />}
       <table className="plain-list">
         <thead>
