@@ -144,8 +144,8 @@ function headlineOf({
       return changeCount === 0 ? t('nothingChanged') : t('nChangesMade', { n: changeCount })
     case 'undone':
       return notUndoneCount === 0
-        ? t('importUndone')
-        : t('importPartlyUndone', { n: notUndoneCount })
+        ? t(kind === 'copy' ? 'copyUndone' : 'importUndone')
+        : t(kind === 'copy' ? 'copyPartlyUndone' : 'importPartlyUndone', { n: notUndoneCount })
     default:
       return t(kind === 'copy' ? 'copyStopped' : 'importStopped')
   }

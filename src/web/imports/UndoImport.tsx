@@ -19,7 +19,8 @@ export function UndoImport({ importJob }: Props): ReactNode {
   const button = useRef<HTMLButtonElement>(null)
   const [isAsking, setAsking] = useState(false)
   const close = (): void => setAsking(false)
-  const question = t('undoImportAsk', { name: importJob.name ?? importJob.kind })
+  const { name, kind } = importJob
+  const question = kind === 'copy' ? t('undoCopyAsk') : t('undoImportAsk', { name: name ?? kind })
   return (
     <>
       <Button ref={button} variant="default" onClick={() => setAsking(true)}>
@@ -39,6 +40,7 @@ type QuestionProps = Props & { readonly question: string; readonly onClose: () =
 /** The button appears only once the preview has answered, so that nobody confirms a guess. */
 function Question({ importJob, question, onClose }: QuestionProps): ReactNode {
   const { id } = importJob
+  const isCopy = importJob.kind === 'copy'
   const request = {
     path: '/api/v1/imports/{id}/rows',
     params: { id },
@@ -59,7 +61,7 @@ function Question({ importJob, question, onClose }: QuestionProps): ReactNode {
   return (
     <Form
       className="edit undo-import"
-      button={t('undoImport')}
+      button={t(isCopy ? 'undoCopy' : 'undoImport')}
       onCancel={onClose}
       send={() => runImportAction(id, 'undo')}
     >
@@ -74,7 +76,7 @@ function Question({ importJob, question, onClose }: QuestionProps): ReactNode {
         </>
       )}
       {staying?.length ? (
-        <Staying rows={staying} />
+        <Staying rows={staying} isCopy={isCopy} />
       ) : (
         <p className="quiet">{t('undoImportKeeps')}</p>
       )}
@@ -106,7 +108,9 @@ function Affected({ importJob, result }: Props & { readonly result: 'add' | 'cha
   )
 }
 
-function Staying({ rows }: { readonly rows: readonly Row[] }): ReactNode {
+type StayingProps = { readonly rows: readonly Row[]; readonly isCopy: boolean }
+
+function Staying({ rows, isCopy }: StayingProps): ReactNode {
   return (
     <div>
       <p>{t('undoImportStays', { n: rows.length })}</p>
@@ -117,7 +121,7 @@ function Staying({ rows }: { readonly rows: readonly Row[] }): ReactNode {
         </p>
       ))}
       {rows.length > NAMED_MAX && <p>{t('andMore', { n: rows.length - NAMED_MAX })}</p>}
-      <p>{t('undoImportRest')}</p>
+      <p>{t(isCopy ? 'undoCopyRest' : 'undoImportRest')}</p>
     </div>
   )
 }
