@@ -101,7 +101,7 @@ t.test('sightings in the console', { skip: noBrowser }, async t => {
   await t.test('Overview leads to the tab, filtered', async t => {
     await visit('overview')
     await page.getByText('Scans found 5 addresses not as planned.').waitFor()
-    await page.getByText(/discovered address 10\.0\.0\.2/).waitFor()
+    await page.getByText('admin discovered 3 addresses').waitFor()
     t.strictSame(await accessibilityViolations(page), [])
     await page.getByRole('link', { name: 'Unknown device 3' }).click()
     await row(page, '10.0.0.22').waitFor()
