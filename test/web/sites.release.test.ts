@@ -74,14 +74,27 @@ t.test('two sites', { skip: noBrowser || needs('dig').skip }, async t => {
       '10.1.10.0/24 · Office · berlin',
       '10.2.10.0/24 · Office · munich',
     ])
+    // The preset arrives after the first preview, which must then be renewed.
+    const previewed = Promise.withResolvers<void>()
+    await page.route(`**/networks/${ids.get('10.2.10.0/24')}/other-family`, async route => {
+      await previewed.promise
+      await route.continue()
+    })
     await target.selectOption(String(ids.get('10.2.10.0/24')))
+    await form.getByText('10.1.10.1 → 10.2.10.1').waitFor()
+    previewed.resolve()
     const preset = form.locator('[name="other_network"] option:checked', { hasText: 'munich' })
     await preset.waitFor({ state: 'attached' })
+    await form.getByText('2001:db8:1:10::1 → 2001:db8:2:10::1').waitFor()
+    t.equal(await form.locator('.preview-warnings').count(), 0, 'no address stays behind')
     t.strictSame(await accessibilityViolations(page), [])
     await form.getByRole('button', { name: 'Move' }).click()
     await page.getByText('The host now has 10.2.10.1 and 2001:db8:2:10::1.').waitFor()
     t.same(await answers(), ['10.2.10.1', '2001:db8:2:10::1'])
-    await undo()
+    await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
+    // This undo releases two addresses, so it asks first.
+    const question = page.getByRole('dialog', { name: 'Undo this action?' })
+    await Promise.all([undoResponse(page), question.getByRole('button', { name: 'Undo' }).click()])
     t.same(await answers(), inBerlin)
   })
 

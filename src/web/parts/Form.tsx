@@ -11,7 +11,7 @@ import { FormButtons, textOf, useSubmit } from '../ui/Form'
 import { inWordsOfForm } from '../ui/form-labels'
 import { PreviewWarnings } from '../ui/Warnings'
 import { FieldErrorContext, fieldErrorOf } from './field-error'
-import { usePreview, type WritesOf } from './usePreview'
+import { RecheckContext, usePreview, usePreviewedField, type WritesOf } from './usePreview'
 
 /** Returns the trimmed value of the named field. */
 export type FieldReader = (name: string) => string
@@ -54,7 +54,7 @@ export function Form(props: FormProps): ReactNode {
   }, [])
   // Only `run` is used, which takes its own task, so the hook's default task is empty.
   const { refusal: lastRefusal, isBusy, run, cancel: withdraw } = useSubmit(async () => {})
-  const { shown, onChange, confirms } = usePreview(form, preview, isBusy)
+  const { shown, onChange, recheck, confirms } = usePreview(form, preview, isBusy)
   const refusal = lastRefusal ?? (shown.refusal && inWordsOfForm(shown.refusal, form.current))
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
@@ -73,7 +73,9 @@ export function Form(props: FormProps): ReactNode {
   const message = problem ?? (fieldError ? undefined : refusal?.message)
   return (
     <form ref={form} className={className ?? 'edit'} onSubmit={submit} onChange={onChange}>
-      <FieldErrorContext value={fieldError}>{children}</FieldErrorContext>
+      <RecheckContext value={recheck}>
+        <FieldErrorContext value={fieldError}>{children}</FieldErrorContext>
+      </RecheckContext>
       {shown.answers && describe?.(shown.answers)}
       <PreviewWarnings warnings={shown.warnings} />
       {message && (
@@ -92,6 +94,7 @@ type FieldProps = TextInputProps & { readonly name: string }
 
 export function Field({ name, ...inputProps }: FieldProps): ReactNode {
   const fieldError = useContext(FieldErrorContext)
+  usePreviewedField(inputProps.value)
   return (
     <TextInput
       name={name}
@@ -110,6 +113,7 @@ export function Field({ name, ...inputProps }: FieldProps): ReactNode {
 export function LinesField(props: TextareaProps & { readonly name: string }): ReactNode {
   const fieldError = useContext(FieldErrorContext)
   const error = fieldError?.field === props.name && fieldError.message
+  usePreviewedField(props.value)
   return <Textarea data-shows-error error={error} spellCheck={false} {...props} />
 }
 
@@ -133,6 +137,8 @@ export function SelectField(props: ChoiceProps): ReactNode {
   const { name, label, options, value, defaultValue, onChange, search, ...dataAttributes } = props
   const fieldError = useContext(FieldErrorContext)
   const id = useId()
+  // A select has only a value that is among its options, which may be loaded later.
+  usePreviewedField(JSON.stringify([value, options.map(([option]) => option)]))
   const isError = name !== undefined && fieldError?.field === name
   return (
     <div className="choice">
@@ -168,6 +174,7 @@ type TickProps = {
 
 /** An uncontrolled checkbox. */
 export function CheckboxField({ isOn = false, ...inputProps }: TickProps): ReactNode {
+  usePreviewedField()
   return <Checkbox {...inputProps} defaultChecked={isOn} />
 }
 

@@ -1,5 +1,14 @@
 // Keeps the preview of what a form would send, so that its warnings or its refusal are read before it is confirmed.
-import { type FormEvent, type RefObject, useEffect, useRef, useState } from 'react'
+import {
+  createContext,
+  type FormEvent,
+  type RefObject,
+  useCallback,
+  useContext,
+  useEffect,
+  useRef,
+  useState,
+} from 'react'
 import { EMPTY_PREVIEW, type Preview, previewOf, withinPatience } from '../api/preview'
 import type { Write } from '../api/request'
 import { keepingSubmission } from '../api/submission'
@@ -12,6 +21,19 @@ export type WritesOf = (readField: FieldReader, form: HTMLFormElement) => Write 
 
 const TYPED_INPUTS = new Set(['text', 'textarea', 'password', 'email', 'number', 'url'])
 
+/** The `recheck` of the enclosing form, if that has a preview. */
+export const RecheckContext = createContext<(() => void) | undefined>(undefined)
+
+/** Renews the form's preview when a field appears, disappears or is given a value. None of these fires a change event. */
+export function usePreviewedField(value?: unknown): void {
+  const recheck = useContext(RecheckContext)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `recheck` reads the value from the page
+  useEffect(() => {
+    recheck?.()
+    return recheck
+  }, [recheck, value])
+}
+
 type Asked = {
   /** The requests as JSON. */
   readonly key: string
@@ -23,6 +45,8 @@ type PreviewState = {
   readonly shown: Preview
   /** The form's onChange handler. */
   readonly onChange: (event: FormEvent) => void
+  /** Compares the preview with the fields again. */
+  readonly recheck: (() => void) | undefined
   /** Waits for the preview. @returns false if it has something to say that was not shown when the form was submitted */
   readonly confirms: (describe: FormProps['describe']) => Promise<boolean>
 }
@@ -36,6 +60,7 @@ export function usePreview(
   const [shown, setShown] = useState(EMPTY_PREVIEW)
   // A new object for each edit, so that the effect below runs.
   const [edit, setEdit] = useState({ isTyping: false })
+  const recheck = useCallback(() => setEdit(last => ({ ...last })), [])
   const asked = useRef<Asked>(null)
   const currentWrites = (): readonly Write[] => {
     if (!writesOf || !form.current?.matches(':valid')) return []
@@ -78,6 +103,7 @@ export function usePreview(
     onChange: ({ target }) => {
       if (writesOf) setEdit({ isTyping: TYPED_INPUTS.has((target as HTMLInputElement).type) })
     },
+    recheck: writesOf && recheck,
     confirms: async describe => {
       const preview = await keepingSubmission(() => ask(currentWrites()))
       // The write itself reports a conflict, so that its form can offer to save again.
