@@ -64,6 +64,11 @@ export function encodeForwardFrame(frame: ForwardFrame): Uint8Array {
     : packr.pack([REFUSED, frame.start, frame.reason, frame.sequences])
 }
 
+/** A small number is its own byte, after that of the array. So other frames are told apart without being unpacked. */
+export function isForwardedCommands(frame: Uint8Array): boolean {
+  return frame[1] === FORWARD
+}
+
 /** @returns null if the bytes are not a valid forward or refusal frame */
 export function decodeForwardFrame(bytes: Uint8Array): ForwardFrame | null {
   const fields = unpackFrame(bytes)

@@ -16,12 +16,13 @@ export async function requireFreshness(
   freshnessMs: number,
   deadlineMs: number,
 ): Promise<void> {
-  const { stateAgeMs, applyWaitMs, leaderHeardMs, leaderId } = raft.status()
+  const { stateAgeMs, applyWaitMs, leaderHeardMs, leaderId, copyAgeMs } = raft.status()
   if (stateAgeMs !== null && stateAgeMs <= freshnessMs) return
   const catchUp = async (untilMs: number): Promise<void> =>
     raft.waitApplied(await raft.readIndex(true, untilMs), untilMs)
   if (leaderHeardMs === null && stateAgeMs === null) return catchUp(deadlineMs)
-  if (leaderHeardMs !== null && leaderHeardMs > freshnessMs)
+  // A leader may have been heard since the status was copied, so that time is no reason to refuse without asking.
+  if (leaderHeardMs !== null && leaderHeardMs - copyAgeMs > freshnessMs)
     throw tooStale(`this node last heard from a leader ${Math.round(leaderHeardMs)} ms ago`)
   const isBehind =
     stateAgeMs === null

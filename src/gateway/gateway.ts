@@ -1,19 +1,13 @@
 // Entry point for commands and reads. A command, identified by (session, sequence), is resent to the current leader
 // until this node applies it; duplicates are ignored. This node's clients thus read their own writes at any read level.
 import type { Command, Outcome, Request } from '../ledger/index.js'
-import { ACTION_VERSION, COMMAND_VERSION, commandVersionOf } from '../ledger/index.js'
+import { ACTION_VERSION, commandVersionOf } from '../ledger/index.js'
 import type { Clock, Log, NodeId, Raft, RoleStatus } from '../raft/index.js'
-import {
-  type AppliedRequest,
-  encodeRequest,
-  predecodeRequest,
-  type StoreView,
-} from '../store/index.js'
+import { type AppliedRequest, encodeRequest, type StoreView } from '../store/index.js'
 import { asGatewayError, availabilityMessage, noOutcomeError, refusals } from './errors.js'
 import {
   decodeForwardFrame,
   encodeForwardFrame,
-  type ForwardedCommand,
   type RefusalReason,
   splitIntoFrames,
 } from './forward-frame.js'
@@ -52,8 +46,6 @@ export type GatewayDependencies = Pick<MemberFactsDependencies, 'machine'> & {
   readonly clock: Clock
   readonly log: Log
   readonly peerLinks?: GatewayView['peerLinks']
-  /** Highest command version that every member can apply. Called on the leader; defaults to this build's version. */
-  readonly versionLimit?: () => number
   /**
    * Called if the log holds a command from this node that this process did not send. That means the start count was
    * rolled back with the disk, so new commands would get the outcomes of old ones.
@@ -122,7 +114,7 @@ export class Gateway implements GatewayView {
     }
     const deadlineMs = nowMs + context.timeoutMs
     const bytes = encodeRequest(request)
-    const pending = this.#pending.add(sequence, { bytes, version, deadlineMs })
+    const pending = this.#pending.add(sequence, { bytes, deadlineMs })
     this.#scheduleSweep()
     this.#dispatch(pending)
     const outcome = await pending.outcome.promise
@@ -162,10 +154,9 @@ export class Gateway implements GatewayView {
   onFrame(from: NodeId, bytes: Uint8Array): void {
     if (this.#leaderViews.onFrame(from, bytes) || this.#memberFacts.onFrame(from, bytes)) return
     const frame = decodeForwardFrame(bytes)
-    if (frame === null) {
+    // Forwarded commands do not reach this thread, because the command gate takes them.
+    if (frame?.type !== 'refused') {
       this.#dependencies.log.warn({ from, bytes: bytes.length }, 'unreadable frame for the gateway')
-    } else if (frame.type === 'forward') {
-      this.#onForwarded(from, frame.start, frame.commands)
     } else if (frame.start === this.#options.sessionStart) {
       for (const sequence of frame.sequences) this.#onRefused(sequence, frame.reason)
     }
@@ -282,19 +273,10 @@ export class Gateway implements GatewayView {
   }
 
   #dispatch(command: PendingCommand): void {
-    const { raft } = this.#dependencies
-    const { role, leaderId, term } = raft.roleStatus()
+    const { leaderId, term } = this.#dependencies.raft.roleStatus()
     this.#resendLater(command, this.#pending.transferMs)
     command.sentInTerm = leaderId === 0 ? 0 : term
-    if (role !== 'leader') {
-      if (leaderId !== 0) this.#enqueue(command)
-      return
-    }
-    command.sendCount += 1
-    const result = this.#isVersionSupported(command.version)
-      ? raft.propose(command.bytes, this.#options.nodeId)
-      : 'too-new'
-    if (result !== 'accepted') this.#onRefused(command.sequence, result)
+    if (leaderId !== 0) this.#enqueue(command)
   }
 
   #enqueue(command: PendingCommand): void {
@@ -302,13 +284,13 @@ export class Gateway implements GatewayView {
     if (this.#outbox.size === 1) this.#dependencies.clock.soon(() => this.#flush())
   }
 
-  /** Skips commands that are no longer pending, such as those that timed out. */
+  /** A leader forwards to its own Raft thread. Skips commands that are no longer pending, such as those that timed out. */
   #flush(): void {
     const { raft } = this.#dependencies
-    const { role, leaderId } = raft.roleStatus()
+    const { leaderId } = raft.roleStatus()
     const commands = [...this.#outbox].filter(command => this.#pending.has(command))
     this.#outbox.clear()
-    if (role === 'leader' || leaderId === 0) {
+    if (leaderId === 0) {
       for (const command of commands) this.#dispatch(command)
       return
     }
@@ -320,43 +302,6 @@ export class Gateway implements GatewayView {
         encodeForwardFrame({ type: 'forward', start, commands: batch }),
       )
     }
-  }
-
-  #onForwarded(from: NodeId, start: number, commands: readonly ForwardedCommand[]): void {
-    const { raft } = this.#dependencies
-    const refused = new Map<RefusalReason, number[]>()
-    for (const { sequence, bytes } of commands) {
-      const result = this.#proposeForwarded(from, bytes)
-      if (result === 'accepted') continue
-      const sequences = refused.get(result)
-      if (sequences === undefined) refused.set(result, [sequence])
-      else sequences.push(sequence)
-    }
-    for (const [reason, sequences] of refused) {
-      raft.sendApplication(from, encodeForwardFrame({ type: 'refused', start, reason, sequences }))
-    }
-  }
-
-  /** The leader decodes a command before proposing it, since an undecodable log entry would halt every node. */
-  #proposeForwarded(from: NodeId, bytes: Uint8Array): 'accepted' | RefusalReason {
-    const { raft, log } = this.#dependencies
-    let version: number
-    try {
-      version = predecodeRequest(bytes).version
-    } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error)
-      log.warn({ from, reason }, 'a forwarded command cannot be read here and is refused')
-      return 'unreadable'
-    }
-    return this.#isVersionSupported(version) ? raft.propose(bytes, from) : 'too-new'
-  }
-
-  /** Whether every member can apply this command version. A member halts at an entry that is too new for it. */
-  #isVersionSupported(version: number): boolean {
-    const { versionLimit, store } = this.#dependencies
-    // Every member supports the version that the cluster already uses, so only newer ones need `versionLimit`.
-    if (version === 1 || version <= (store.reads.cluster()?.commandVersion ?? 1)) return true
-    return version <= (versionLimit?.() ?? COMMAND_VERSION)
   }
 
   /** A command sent once and refused is in no log. If it was sent more often, an earlier copy may still be applied. */

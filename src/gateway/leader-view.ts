@@ -49,8 +49,6 @@ export class LeaderViewExchange {
     timeoutMs: number,
     { probesDisks = false }: LeaderViewOptions = {},
   ): Promise<LeaderView> {
-    const localView = this.#localView(probesDisks)
-    if (localView !== null) return localView
     if (this.#requests.size >= PENDING_REQUESTS_MAX)
       throw new GatewayError(
         'overloaded',
@@ -76,10 +74,11 @@ export class LeaderViewExchange {
     if (frame === null) return false
     const [type, sessionStart, id, body] = frame
     if (type === VIEW_REQUEST) {
-      const localView = this.#localView(body === PROBE)
-      if (localView === null) return true
-      const response = [VIEW_RESPONSE, sessionStart, id, encodeView(localView)]
-      this.#dependencies.raft.sendApplication(from, packr.pack(response))
+      void this.#localView(body === PROBE).then(view => {
+        if (view === null) return
+        const response = [VIEW_RESPONSE, sessionStart, id, encodeView(view)]
+        this.#dependencies.raft.sendApplication(from, packr.pack(response))
+      })
       return true
     }
     const request = sessionStart === this.#options.sessionStart ? this.#requests.get(id) : undefined
@@ -95,14 +94,10 @@ export class LeaderViewExchange {
     return this.#requests.size > 0
   }
 
-  /** Call while `isWaiting`. Answers pending requests if this node has become leader, or else expires or resends them. */
+  /** Call while `isWaiting`. Expires or resends the pending requests. */
   sweep(nowMs: number): void {
     for (const [id, request] of this.#requests) {
-      const localView = this.#localView(request.probesDisks)
-      if (localView !== null) {
-        this.#requests.delete(id)
-        request.resolve(localView)
-      } else if (nowMs >= request.deadlineMs) {
+      if (nowMs >= request.deadlineMs) {
         this.#requests.delete(id)
         const message = 'no leader answered before the deadline'
         request.reject(new GatewayError('no-leader', 'known', message))
@@ -119,8 +114,9 @@ export class LeaderViewExchange {
   #send(id: number, request: PendingRequest): void {
     const { raft, clock } = this.#dependencies
     const { leaderId } = raft.roleStatus()
-    request.resendAtMs = clock.monotonicMs() + this.#options.resendMs
     if (leaderId === 0) return
+    request.resendAtMs = clock.monotonicMs() + this.#options.resendMs
+    // A leader asks itself in the same way.
     raft.sendApplication(
       leaderId,
       packr.pack([
@@ -132,11 +128,22 @@ export class LeaderViewExchange {
     )
   }
 
-  #localView(probesDisks: boolean): LeaderView | null {
+  /** @returns null if this node does not lead */
+  async #localView(probesDisks: boolean): Promise<LeaderView | null> {
     const { raft } = this.#dependencies
     if (raft.roleStatus().role !== 'leader') return null
-    if (probesDisks) raft.probeDisks(0)
-    const { nodeId, term, lastIndex, membership, progress, clocksAheadMs = null } = raft.status()
+    // Even a probe that appends nothing brings the status up to date. It fails only if the Raft thread has ended.
+    await raft.probeDisks(probesDisks ? 0 : Number.POSITIVE_INFINITY).catch(() => {})
+    const {
+      nodeId,
+      role,
+      term,
+      lastIndex,
+      membership,
+      progress,
+      clocksAheadMs = null,
+    } = raft.status()
+    if (role !== 'leader') return null
     const { voters, votersOutgoing, learners } = membership
     return {
       leaderId: nodeId,

@@ -8,8 +8,6 @@ const SLOW_LINK_BYTES_PER_MS = 150
 export type PendingCommand = {
   readonly sequence: number
   readonly bytes: Uint8Array
-  /** The command version that a node must support to apply it. */
-  readonly version: number
   /** Monotonic time at which the caller stops waiting, ms. */
   readonly deadlineMs: number
   readonly outcome: Deferred<Outcome>
@@ -45,12 +43,11 @@ export class PendingCommands {
 
   add(
     sequence: number,
-    { bytes, version, deadlineMs }: Pick<PendingCommand, 'bytes' | 'version' | 'deadlineMs'>,
+    { bytes, deadlineMs }: Pick<PendingCommand, 'bytes' | 'deadlineMs'>,
   ): PendingCommand {
     const command: PendingCommand = {
       sequence,
       bytes,
-      version,
       deadlineMs,
       outcome: deferred<Outcome>(),
       sendCount: 0,

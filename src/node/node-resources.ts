@@ -6,7 +6,7 @@ import type { DnsServer } from '../dns/index.js'
 import type { Gateway } from '../gateway/index.js'
 import type { HttpServer } from '../http/index.js'
 import type { createRegistry } from '../observe/index.js'
-import type { BootstrapMember, Log, RaftDriver } from '../raft/index.js'
+import type { BootstrapMember, Log, RaftDriver, RaftMetrics } from '../raft/index.js'
 import type { IdentityTools } from '../service/index.js'
 import type { CleanupStack } from './cleanup-stack.js'
 import type { ClusterConnection } from './cluster/cluster-connection.js'
@@ -47,7 +47,7 @@ export type NodeResources = {
   readonly closing: CleanupStack
   /** The Raft log on disk; `log` is the logger. */
   readonly nodeLog: NodeLog
-  /** The peer transport and the bootstrap state. */
+  /** The peer links and the bootstrap state. */
   readonly joining: ClusterConnection
   /** The cluster's initial members. */
   readonly members: readonly BootstrapMember[]
@@ -64,6 +64,7 @@ export type NodeResources = {
   readonly dns: DnsServer | null
   /** The metrics registry. */
   readonly registry: ReturnType<typeof createRegistry>
+  readonly raftMetrics: RaftMetrics
   /** Reports a fatal error. Only the first call has an effect. */
   readonly fail: (error: Error) => void
   /** Resolves with the error passed to `fail`. */

@@ -6,7 +6,7 @@ import { DnsServer } from '../dns/index.js'
 import { createHttpServer, type HttpDependencies } from '../http/index.js'
 import { deferred, softwareVersion } from '../lib/index.js'
 import { createLogger, createRegistry } from '../observe/index.js'
-import { type BootstrapMember, type Log, systemClock, WsTransport } from '../raft/index.js'
+import { type BootstrapMember, type Log, systemClock } from '../raft/index.js'
 import { Service } from '../service/index.js'
 import { CleanupStack } from './cleanup-stack.js'
 import { admissionOf } from './cluster/admission.js'
@@ -17,7 +17,7 @@ import {
   rejectOnFinalRefusal,
   unlessAborted,
 } from './cluster/cluster-connection.js'
-import { describeUnresolvedPeers, peerLinksOf } from './cluster/unresolved-peers.js'
+import { describeUnresolvedPeers } from './cluster/unresolved-peers.js'
 import { describeVersionWait, waitForMinimumVersion } from './cluster/upgrade-window.js'
 import { upgradeHolders } from './cluster/versions.js'
 import { startDhcpReport } from './dhcp/dhcp-report.js'
@@ -35,11 +35,12 @@ import { followMembership, startJobs } from './jobs/jobs.js'
 import { startHealthJobs } from './jobs/start-health-jobs.js'
 import { startPriorityJob } from './jobs/start-member-jobs.js'
 import { createTestDeliveries } from './jobs/test-deliveries.js'
-import { ruleFailureCounter } from './metrics/node-metrics.js'
+import { raftMetrics, ruleFailureCounter } from './metrics/node-metrics.js'
 import { addScopeGauges } from './metrics/scope-metrics.js'
 import type { NodeEnvironment, NodeResources, RunningMember } from './node-resources.js'
 import { openLog, openState } from './open-log-and-state.js'
 import { httpOptions, serviceOptions } from './options.js'
+import { startRaftThread } from './raft-thread/raft-thread.js'
 import { startMember, versionViewOf } from './running-member.js'
 import { NodeSecrets } from './secrets/node-secrets.js'
 import { deleteCopyOfSecret } from './secrets/own-secret.js'
@@ -90,8 +91,11 @@ export async function openNode(
     fail(error)
   })
   try {
+    const registry = createRegistry()
+    const metrics = raftMetrics(registry)
+    const channel = startRaftThread(config, { log, metrics, closing, fail })
     await report.enter(() => 'its Raft log is being read')
-    const nodeLog = await openLog(config, log, closing)
+    const nodeLog = await openLog(config, channel, closing)
     const certificates = await openCertificates(config, { clock: systemClock, log }, closing)
     if (certificates.http === null) warnOfPlainHttp(config, log)
     const secrets = NodeSecrets.open(config, log)
@@ -100,21 +104,20 @@ export async function openNode(
     const joining = createClusterConnection(
       config,
       nodeLog,
-      { clock: systemClock, random: Math.random, log },
+      { clock: systemClock, log },
       {
         certificates: certificates.peers,
         secrets,
         copyRefusal: nodeEnvironment.copyRefusal ?? null,
       },
     )
-    const { transport } = joining
-    if (transport instanceof WsTransport) certificates.guardLinks(tls => transport.cutOffBy(tls))
+    const { links } = joining
+    if (links !== null) certificates.guardLinks(tls => links.cutOffBy(tls))
     // The tools for authentication: password hasher, signing keys and token cache.
     const identity = {
       ...(await createIdentityTools(config, secrets)),
       ...createWorkloads(config, log),
     }
-    const registry = createRegistry()
     void report.enter(() => describeJoinWait(joining))
     const options = { ...httpOptions(config), tls: certificates.http }
     const http = createHttpServer(options, {
@@ -153,7 +156,18 @@ export async function openNode(
     const dhcp = servers.find(server => server instanceof DhcpServer) ?? null
     const dns = servers.find(server => server instanceof DnsServer) ?? null
     const parts = { certificates, dhcp, nodeLog, joining, members, state, identity, http, registry }
-    const opened = { config, nodeEnvironment, log, closing, dns, secrets, ...parts, fail, failed }
+    const opened = {
+      config,
+      nodeEnvironment,
+      log,
+      closing,
+      dns,
+      secrets,
+      ...parts,
+      raftMetrics: metrics,
+      fail,
+      failed,
+    }
     const httpAddress = { host: address?.address ?? '', port: address?.port ?? 0 }
     return { httpAddress, ...(await run(opened, servers, report)) }
   } catch (error) {
@@ -170,10 +184,10 @@ function onReload(
   if (nodeEnvironment.onReload) closing.add('reload requests', nodeEnvironment.onReload(reload))
 }
 
-function describeJoinWait({ bootstrap, transport }: ClusterConnection): string {
-  const wait = describeWait(bootstrap, false) + describeUnresolvedPeers(peerLinksOf(transport))
-  const isRefused = transport instanceof WsTransport && transport.isSecretRefused
-  return isRefused ? `${wait}; another node has a different secret_file` : wait
+function describeJoinWait({ bootstrap, links }: ClusterConnection): string {
+  const wait =
+    describeWait(bootstrap, false) + describeUnresolvedPeers(links?.facts?.linkHealth ?? [])
+  return links?.facts?.isSecretRefused ? `${wait}; another node has a different secret_file` : wait
 }
 
 /** DNS and DHCP, where switched on. They listen before the cluster is joined, so that a port in use is reported at once. */
@@ -205,15 +219,13 @@ function warnOfPlainHttp({ listen, publicUrl }: Config, log: Log): void {
 
 /** Connects to the peers and waits until this node is part of a cluster. Returns the cluster's initial members. */
 async function join(
-  { transport, bootstrap }: ClusterConnection,
+  { links, bootstrap }: ClusterConnection,
   closing: CleanupStack,
   abort: AbortSignal,
   log: Log,
 ): Promise<readonly BootstrapMember[]> {
-  // Messages are dropped until the Raft driver installs its own handlers.
-  transport.handlers = { onMessages: () => {}, onApplication: () => {}, onPeer: () => {} }
-  await transport.start()
-  closing.add('peer link', () => transport.close())
+  await links?.start()
+  closing.add('peer link', () => links?.close())
   bootstrap.start()
   const cancelWarning = systemClock.after(USUAL_WAIT_MS, () => {
     const state = bootstrap.state()
@@ -239,7 +251,7 @@ async function run(
     void report.enter(() => stopReason)
     return serveNothing(opened, stopReason)
   }
-  const member = startMember(opened)
+  const member = await startMember(opened)
   followMembership(opened, member)
   let unavailable: string | null = null
   const { secretWatch } = member
@@ -334,7 +346,7 @@ function httpDependencies(
       store,
       clock: systemClock,
       findHealthierPeer: healthierPeers.find,
-      peerLinks: () => peerLinksOf(joining.transport),
+      peerLinks: () => joining.links?.facts?.linkHealth ?? [],
       // `conflicts` detects that this node's disk was rolled back; `comparison`, that its state differs from others'.
       unavailableReason: () =>
         unavailable() ??
@@ -348,9 +360,8 @@ function httpDependencies(
   }
 }
 
-function msSinceLastContact({ transport }: ClusterConnection, nodeId: number): number | null {
-  if (!(transport instanceof WsTransport)) return null
-  const heardAtMs = transport.traffic.find(peer => peer.nodeId === nodeId)?.heardMs ?? null
+function msSinceLastContact({ links }: ClusterConnection, nodeId: number): number | null {
+  const heardAtMs = links?.facts?.traffic.find(peer => peer.nodeId === nodeId)?.heardMs ?? null
   return heardAtMs === null ? null : systemClock.monotonicMs() - heardAtMs
 }
 

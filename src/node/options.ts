@@ -19,6 +19,10 @@ const INFLIGHT_BYTES_MAX = 16 * 1024 * 1024
 const APPLY_BYTES_MAX = 1024 * 1024
 const PENDING_READS_MAX = 10_000
 const APPLY_ENTRIES_MAX = 256
+/** Longer than any ordinary request or garbage collection, and well within the time that a request may take. */
+const MAIN_STALL_MS = 3_000
+/** Eight of the largest commands, or about 20 s of allocations at the highest rate. */
+const UNAPPLIED_BYTES_MAX = 64 * 1024 * 1024
 
 /** Options of the Raft core. @param mayVote false while the node waits to be added to a cluster */
 export function coreOptions(config: Config, mayVote: boolean): RaftNodeOptions {
@@ -41,13 +45,16 @@ export function driverOptions(config: Config): RaftDriverOptions {
   return {
     nodeId: config.nodeId,
     tickMs: tickMs(config),
+    heartbeatMs: config.heartbeatMs,
     // A longer gap between ticks counts as an event loop stall.
     stallTicksMax: 2 * TICKS_PER_HEARTBEAT,
     applyEntriesMax: APPLY_ENTRIES_MAX,
+    unappliedBytesMax: UNAPPLIED_BYTES_MAX,
     compactEntries: config.compactEntries,
     tailEntries: config.tailEntries,
     logBytesMax: config.logBytesMax,
     diskStallMs: config.diskStallMs,
+    mainStallMs: MAIN_STALL_MS,
   }
 }
 

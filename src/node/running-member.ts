@@ -1,16 +1,13 @@
 // Starts the parts that make a node a cluster member: the Raft driver, the gateway (which submits commands and waits
 // for consistent reads), the comparison of state hashes, and their metrics.
 import { shortenedLifeMs } from '../effects/index.js'
-import { Gateway, type MachineFacts } from '../gateway/index.js'
-import { RaftNode } from '../raft/core/index.js'
+import { Gateway, type MachineFacts, serveCommandVersions } from '../gateway/index.js'
 import {
-  DurableSnapshotStore,
   RaftDriver,
   type RaftDriverDependencies,
-  type SnapshotPorts,
+  serveSnapshots,
+  stateCopyOf,
   systemClock,
-  WsSnapshotStreams,
-  WsTransport,
 } from '../raft/index.js'
 import { proposeGenesis } from './cluster/genesis.js'
 import { machineFacts } from './cluster/machine-facts.js'
@@ -24,7 +21,7 @@ import { createDhcpDesk } from './dhcp/dhcp-desk.js'
 import { type DivergenceMonitor, startDivergenceMonitor } from './health/divergence-monitor.js'
 import { createHistoryConflictHandler } from './health/history-conflict.js'
 import { type SelfCheck, startSelfCheck } from './health/self-check.js'
-import { addNodeGauges, addServingGauge, raftMetrics } from './metrics/node-metrics.js'
+import { addNodeGauges, addServingGauge } from './metrics/node-metrics.js'
 import {
   addLinkHealthMetrics,
   addOtherClusterGauge,
@@ -32,16 +29,17 @@ import {
 } from './metrics/peer-metrics.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
 import { coreOptions, driverOptions, gatewayOptions } from './options.js'
+import type { ToRaftHost } from './raft-thread/raft-host.js'
 import { SecretWatch } from './secrets/secret-watch.js'
 import { reportToGuard } from './split-brain/start-guard.js'
 import { addCertificateGauge } from './tls/certificate-warnings.js'
 
 /**
  * From here on the node votes, and may lead.
- * @param opened what startup has opened so far. `joining` has the peer transport, `nodeLog` the data directory, and
+ * @param opened what startup has opened so far. `joining` has the peer links, `nodeLog` the data directory, and
  * `closing` collects the shutdown steps.
  */
-export function startMember(opened: NodeResources): RunningMember {
+export async function startMember(opened: NodeResources): Promise<RunningMember> {
   const { config, log, closing, nodeLog, joining, members, state, registry, fail } = opened
   const { store } = state
   const { directory } = nodeLog
@@ -57,8 +55,8 @@ export function startMember(opened: NodeResources): RunningMember {
   })
   const snapshotGate = new SnapshotGate({ peerVersions, opensOurState, clock: systemClock, log })
   // Frames arrive only after the driver starts, by which time `comparison` and `gateway` exist.
-  const driver = createDriver(opened, snapshotGate, {
-    history: conflicts.history,
+  const driver = await createDriver(opened, snapshotGate, {
+    onConflict: conflicts.onConflict,
     // Receives the frames that are not Raft messages.
     onApplication: (from, frame) => {
       if (dhcpDesk.onFrame(from, frame) || peerSearch.onFrame(from, frame)) return
@@ -66,6 +64,11 @@ export function startMember(opened: NodeResources): RunningMember {
     },
   })
   closing.add('raft', () => driver.stop())
+  const limit = (): number => versionLimit(versionViewOf(opened, driver))
+  closing.add(
+    'command versions',
+    serveCommandVersions(nodeLog.channel, { store, versionLimit: limit }),
+  )
   const selfCheck = startSelfCheck(directory, { log, fail })
   closing.add('check of the state', () => selfCheck.close())
   const serving = { canServe: () => false }
@@ -113,7 +116,7 @@ export function startMember(opened: NodeResources): RunningMember {
   const genesisDependencies = {
     clusterId,
     members: () => members,
-    versionLimit: () => versionLimit(versionViewOf(opened, driver)),
+    versionLimit: limit,
     raft: driver,
     store,
     gateway,
@@ -124,53 +127,33 @@ export function startMember(opened: NodeResources): RunningMember {
   return member
 }
 
-function createDriver(
-  opened: NodeResources,
+/** Creates both halves of Raft: the replicator in the Raft thread, and the driver in this one. */
+async function createDriver(
+  { config, log, nodeLog: { channel }, state: { store }, raftMetrics, fail }: NodeResources,
   snapshotGate: SnapshotGate,
-  events: Pick<RaftDriverDependencies, 'history' | 'onApplication'>,
-): RaftDriver {
-  const { config, log, joining, state, registry, fail } = opened
-  const { store, logStore, loaded } = state
-  const core = new RaftNode(
+  events: Pick<RaftDriverDependencies, 'onConflict' | 'onApplication'>,
+): Promise<RaftDriver> {
+  const options = driverOptions(config)
+  serveSnapshots(channel, { store, canOpen: nodeId => snapshotGate.canOpen(nodeId) })
+  const status = await channel
+    .remote<ToRaftHost>()
     // true: this node may vote.
-    coreOptions(config, true),
-    { ...loaded, applied: store.applied },
-    Math.random,
-  )
-  return new RaftDriver(driverOptions(config), {
-    core,
-    logStore,
-    transport: joining.transport,
+    .call('createReplicator', options, coreOptions(config, true), stateCopyOf(store))
+  return new RaftDriver(options, {
+    channel,
+    status,
     stateMachine: store,
     clock: systemClock,
     random: Math.random,
     log,
-    metrics: raftMetrics(registry),
-    ...snapshotPorts(opened, snapshotGate),
+    metrics: raftMetrics,
+    nonVoterIds() {
+      const members = store.reads.cluster()?.members ?? []
+      return members.filter(({ nonVoting }) => nonVoting).map(({ nodeId }) => nodeId)
+    },
     ...events,
     onFatal: fail,
   })
-}
-
-/** A standalone node exchanges no snapshots. Its log is compacted as far as its state is durable. */
-function snapshotPorts(
-  { joining: { transport }, state, nodeLog }: NodeResources,
-  gate: SnapshotGate,
-): {
-  readonly snapshots?: SnapshotPorts
-} {
-  if (!(transport instanceof WsTransport)) return {}
-  return {
-    snapshots: {
-      store: new DurableSnapshotStore(state.store, nodeLog.directory),
-      streams: new WsSnapshotStreams(transport, systemClock),
-      canOpen: nodeId => gate.canOpen(nodeId),
-      isNonVoter(nodeId) {
-        const members = state.store.reads.cluster()?.members ?? []
-        return members.some(member => member.nodeId === nodeId && member.nonVoting)
-      },
-    },
-  }
 }
 
 function createGateway(
@@ -189,9 +172,9 @@ function createGateway(
 ): Gateway {
   const { config, log, nodeLog } = opened
   const { store } = opened.state
-  const { transport } = opened.joining
+  const { links } = opened.joining
   const signIn = signInFacts(config)
-  const peerLinks = () => (transport instanceof WsTransport ? transport.linkHealth : [])
+  const peerLinks = () => links?.facts?.linkHealth ?? []
   return new Gateway(gatewayOptions(config, nodeLog.directory.identity.startCount), {
     raft: driver,
     store,
@@ -212,7 +195,7 @@ function createGateway(
       ...(opened.joining.guard.isAddressUnconfirmed && {
         unconfirmedAddress: opened.joining.raftAddress,
       }),
-      copies: transport instanceof WsTransport ? transport.refusedCopies : [],
+      copies: links?.facts?.refusedCopies ?? [],
       signIn,
       dnsWaiting: opened.dns?.waitingAddresses() ?? [],
       ...keyFacts(opened, driver),
@@ -224,7 +207,6 @@ function createGateway(
       links: peerLinks(),
     }),
     peerLinks,
-    versionLimit: () => versionLimit(versionViewOf(opened, driver)),
   })
 }
 
@@ -270,12 +252,12 @@ export function versionViewOf(
 }
 
 function addGauges(
-  { state: { store }, joining: { transport, guard }, certificates }: NodeResources,
+  { state: { store }, joining: { links, guard }, certificates }: NodeResources,
   { driver, gateway, registry, serving }: RunningMember,
 ): void {
   addNodeGauges(registry, { raft: driver, store, pendingCount: () => gateway.pendingCount() })
   addServingGauge(registry, () => serving.canServe())
-  const traffic = () => (transport instanceof WsTransport ? transport.traffic : [])
+  const traffic = () => links?.facts?.traffic ?? []
   addPeerMetrics(registry, { raft: driver, traffic, clock: systemClock })
   addLinkHealthMetrics(registry, () => gateway.peerLinks?.() ?? [])
   addOtherClusterGauge(registry, () => guard.foreignNodes())

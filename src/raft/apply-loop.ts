@@ -1,7 +1,5 @@
 // Applies committed entries to the state machine, one batch ("slice") per event loop turn, to avoid blocking the event
 // loop.
-import { assert } from '../lib/index.js'
-import type { Entry, Index, RaftNode } from './core/index.js'
 import type { RaftMetrics } from './metrics.js'
 import type { ApplyEntry, Clock, StateMachine } from './ports.js'
 
@@ -9,22 +7,20 @@ import type { ApplyEntry, Clock, StateMachine } from './ports.js'
 const SLICE_MS = 10
 
 export type ApplyLoopDependencies = {
-  readonly core: Pick<RaftNode, 'applyMembershipChange' | 'applied'>
   readonly stateMachine: StateMachine
   readonly clock: Clock
   readonly metrics: RaftMetrics
   /** Runs work unless the node has stopped; a throw is fatal. */
   readonly guard: (work: () => void) => void
-  readonly onEntry: (entry: ApplyEntry) => void
-  readonly onApplied: (index: Index) => void
+  readonly onApplied: (slice: readonly ApplyEntry[]) => void
 }
 
 export class ApplyLoop {
   readonly #entriesMax: number
   readonly #dependencies: ApplyLoopDependencies
-  #entries: readonly Entry[] = []
-  /** How many of `#entries` have been applied. */
-  #appliedCount = 0
+  readonly #entries: ApplyEntry[] = []
+  /** Whether a slice is scheduled or being applied. */
+  #isBusy = false
   /** How many entries the next slice has, 1 to `entriesMax`. */
   #sliceEntries: number
 
@@ -34,23 +30,22 @@ export class ApplyLoop {
     this.#dependencies = dependencies
   }
 
-  get idle(): boolean {
-    return this.#appliedCount === this.#entries.length
+  /** Takes the next committed entries. Those that arrive in one turn of the event loop can share a slice. */
+  add(entries: readonly ApplyEntry[]): void {
+    for (const entry of entries) this.#entries.push(entry)
+    if (!this.#isBusy) this.#scheduleSlice()
   }
 
-  /** Takes the next committed entries, at least one; only while idle. The first slice is applied at once. */
-  take(entries: readonly Entry[]): void {
-    assert(this.idle, 'one apply is in flight at a time')
-    this.#entries = entries
-    this.#appliedCount = 0
-    this.#applySlice()
+  #scheduleSlice(): void {
+    const { clock, guard } = this.#dependencies
+    this.#isBusy = this.#entries.length > 0
+    if (this.#isBusy) clock.soon(() => guard(() => this.#applySlice()))
   }
 
   #applySlice(): void {
     const { stateMachine, clock, guard } = this.#dependencies
     const startedMs = clock.monotonicMs()
-    const entries = this.#entries.slice(this.#appliedCount, this.#appliedCount + this.#sliceEntries)
-    const slice = entries.map(entry => this.#withMembership(entry))
+    const slice = this.#entries.splice(0, this.#sliceEntries)
     const applying = stateMachine.apply(slice)
     if (applying === undefined) this.#finishSlice(slice, startedMs)
     else
@@ -64,17 +59,13 @@ export class ApplyLoop {
   }
 
   #finishSlice(slice: readonly ApplyEntry[], startedMs: number): void {
-    const { core, clock, metrics, guard, onEntry, onApplied } = this.#dependencies
-    this.#appliedCount += slice.length
-    const index = slice.at(-1)?.index ?? 0
-    core.applied(index)
+    const { clock, metrics, onApplied } = this.#dependencies
     const tookMs = clock.monotonicMs() - startedMs
     this.#adjustSliceSize(slice.length, tookMs)
     metrics.applySeconds?.(tookMs / 1000)
     metrics.applyEntries?.(slice.length)
-    for (const entry of slice) onEntry(entry)
-    onApplied(index)
-    if (!this.idle) clock.soon(() => guard(() => this.#applySlice()))
+    onApplied(slice)
+    this.#scheduleSlice()
   }
 
   /** The size is only ever halved or doubled, because the duration of one slice is a poor predictor of the next. */
@@ -83,12 +74,5 @@ export class ApplyLoop {
     else if (entryCount === this.#sliceEntries && tookMs < SLICE_MS / 2) {
       this.#sliceEntries = Math.min(this.#entriesMax, 2 * this.#sliceEntries)
     }
-  }
-
-  /** The core adopts a new membership before the state machine stores it and before later entries are applied. */
-  #withMembership(entry: Entry): ApplyEntry {
-    const { core } = this.#dependencies
-    const membership = entry.kind === 'membership' ? core.applyMembershipChange(entry) : null
-    return { ...entry, membership }
   }
 }

@@ -1,9 +1,10 @@
 // A node's main loop. Each iteration ("turn") feeds received messages and clock ticks to the Raft core, and takes a
-// batch of work (`Ready`) from it. The loop sends the batch's messages, writes its new entries to the log and applies
-// its committed entries, and tells the core when a write or an apply has finished.
+// batch of work (`Ready`) from it. The loop sends the batch's messages, writes its new entries to the log and passes
+// its committed entries to the main thread, and tells the core when a write or an apply has finished.
 
 import { assert } from '../lib/index.js'
-import { ApplyLoop } from './apply-loop.js'
+import { EntryFeed } from './channel/entry-feed.js'
+import type { Progress, ReplicatorStatus } from './channel/messages.js'
 import { CommitNotice } from './commit-notice.js'
 import { nextCompactionIndex } from './compaction.js'
 import type {
@@ -19,7 +20,7 @@ import type {
 import type { CoreLoopDependencies, CoreLoopEvents } from './core-loop-ports.js'
 import type { SeenConflicts } from './disk-rollback/history-watch.js'
 import { DiskWatch } from './disk-watch.js'
-import type { RaftDriverOptions, RaftStatus } from './driver.js'
+import type { RaftDriverOptions } from './driver.js'
 import { EarlyElections } from './early-elections.js'
 import { EntryClock } from './entry-clock.js'
 import { HealthNotices } from './health-notices.js'
@@ -30,7 +31,6 @@ import { Outbox } from './outbox.js'
 import type { ApplyEntry, TransportHandlers } from './ports.js'
 import { SnapshotCoordinator } from './snapshots/snapshot-coordinator.js'
 import type { SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
-import { StateAge } from './state-age.js'
 import { StatusBuilder } from './status-builder.js'
 import { Ticker } from './ticker.js'
 
@@ -47,14 +47,13 @@ export class CoreLoop {
   readonly #commitNotice: CommitNotice
   readonly #diskWatch: DiskWatch
   readonly #logWriter: LogWriter
-  readonly #applyLoop: ApplyLoop
+  readonly #entryFeed: EntryFeed
   readonly #entryClock: EntryClock
   /** Issues the timestamps of log entries. */
   readonly ledgerClock: LedgerClock
   readonly #earlyElections: EarlyElections
   readonly contact = new LeaderContact()
   readonly notices: HealthNotices
-  readonly stateAge: StateAge
   readonly #statusBuilder: StatusBuilder
   /** null when snapshots are not sent. */
   readonly #snapshots: SnapshotCoordinator | null
@@ -65,49 +64,41 @@ export class CoreLoop {
   #inbox: { readonly from: NodeId; readonly messages: readonly Message[] }[] = []
   #ticksDue = 0
   #compactionDue = false
-  /** Cached core status; null if the core has changed since. */
-  #status: ReturnType<RaftNode['status']> | null = null
 
   constructor(
     options: RaftDriverOptions,
     dependencies: CoreLoopDependencies,
     events: CoreLoopEvents,
   ) {
-    const { core, logStore, transport, stateMachine, clock, random, log, metrics } = dependencies
-    const { nodeId, tickMs, applyEntriesMax } = options
+    const { core, logStore, transport, state, clock, random, log, metrics } = dependencies
+    const { nodeId, tickMs, heartbeatMs } = options
     this.#options = options
     this.#dependencies = dependencies
     this.#events = events
     this.#core = core
     const guard = (work: () => void) => void this.guard(work)
     const onTicks = (count: number) => this.#onTicks(count)
-    this.#ticker = new Ticker(options, { clock, log, metrics, onTicks })
+    const onStall = (stallMs: number): void => {
+      if (!dependencies.sharesMainThread)
+        log.warn({ stallMs: Math.round(stallMs) }, 'the Raft thread stalled')
+    }
+    this.#ticker = new Ticker(options, { clock, onTicks, onStall })
     const wallMs = () => clock.wallMs()
     this.#outbox = new Outbox({ transport, wallMs, compactable: () => this.#replicatedToAll() })
     this.#commitNotice = new CommitNotice({ core, clock, guard, onDue: () => this.schedule() })
     const onError = (error: Error) => this.#fail(error)
-    this.#diskWatch = new DiskWatch(options, { core, log, metrics, guard })
+    const onChange = () => guard(() => this.#updateCandidacy())
+    this.#diskWatch = new DiskWatch(options, { log, metrics, onChange })
     this.#logWriter = new LogWriter({ logStore, clock, metrics, watch: this.#diskWatch, onError })
-    this.#applyLoop = new ApplyLoop(
-      { entriesMax: applyEntriesMax },
-      {
-        core,
-        stateMachine,
-        clock,
-        metrics,
-        guard,
-        onEntry: entry => this.#onEntry(entry),
-        onApplied: index => {
-          events.onApplied(index)
-          this.schedule()
-        },
-      },
-    )
+    this.#entryFeed = new EntryFeed({
+      core,
+      send: events.onCommitted,
+      onEntry: entry => this.#onEntry(entry),
+    })
     this.#entryClock = new EntryClock(nodeId, clock)
     const entryClock = this.#entryClock
     const electionMs = core.options.electionTicks * tickMs
-    this.ledgerClock = new LedgerClock({ core, clock, entryClock, stateMachine, electionMs })
-    const heartbeatMs = core.options.heartbeatTicks * tickMs
+    this.ledgerClock = new LedgerClock({ core, clock, entryClock, state, electionMs })
     const onCampaign = () => this.schedule()
     this.#earlyElections = new EarlyElections(
       { heartbeatMs },
@@ -116,9 +107,8 @@ export class CoreLoop {
     this.#snapshots = this.#createSnapshotCoordinator()
     this.notices = new HealthNotices(transport)
     core.setCannotServe(peerId => this.notices.faultsOf(peerId).cannotServe)
-    this.stateAge = new StateAge(stateMachine.applied.index, clock)
-    const { notices, contact, stateAge, ledgerClock } = this
-    const sources = { clock, notices, contact, stateAge, entryClock, ledgerClock }
+    const { notices, contact, ledgerClock } = this
+    const sources = { clock, notices, contact, entryClock, ledgerClock }
     this.#statusBuilder = new StatusBuilder(options, { ...sources, diskWatch: this.#diskWatch })
   }
 
@@ -131,7 +121,7 @@ export class CoreLoop {
       logWriter: this.#logWriter,
       guard: work => this.guard(work),
       schedule: () => this.schedule(),
-      isIdle: () => this.#applyLoop.idle,
+      isIdle: () => this.#entryFeed.idle,
       onInstalled: (write, mark) => this.#onSnapshotInstalled(write, mark),
       onOffered: message =>
         this.contact.recordMessage(message, this.#dependencies.clock.monotonicMs()),
@@ -170,13 +160,6 @@ export class CoreLoop {
    * @returns undefined if the loop has stopped or failed
    */
   guard<T>(work: () => T): T | undefined {
-    const result = this.attempt(work)
-    this.#status = null
-    return result
-  }
-
-  /** Like `guard`, but keeps the cached status. Use it for work that changes no role, membership or commit index. */
-  attempt<T>(work: () => T): T | undefined {
     if (!this.#running) return undefined
     try {
       return work()
@@ -196,21 +179,30 @@ export class CoreLoop {
     })
   }
 
-  campaignIfAlone(): void {
-    this.#earlyElections.campaignIfAlone()
+  onProgress({ acknowledged, canServe }: Progress): void {
+    this.notices.canServe = canServe
+    this.guard(() => {
+      const wasIdle = this.#entryFeed.idle
+      this.#entryFeed.acknowledge(acknowledged)
+      if (!wasIdle) this.schedule()
+    })
+  }
+
+  /** Whether the main thread is so far behind that the log must not grow. */
+  get isBacklogFull(): boolean {
+    return this.#entryFeed.unappliedBytes >= this.#options.unappliedBytesMax
   }
 
   get diskStalled(): boolean {
     return this.#diskWatch.stalled
   }
 
-  /** null when snapshots are not sent. */
-  snapshotsUnderWay(): SnapshotsUnderWay | null {
-    return this.#snapshots?.underWay() ?? null
+  snapshotsUnderWay(): SnapshotsUnderWay {
+    return this.#snapshots?.underWay() ?? { sending: [], receiving: null }
   }
 
-  status(conflicts: SeenConflicts | undefined): RaftStatus {
-    return this.#statusBuilder.build(this.#coreStatus(), this.#running, conflicts)
+  status(conflicts: SeenConflicts | undefined): ReplicatorStatus {
+    return this.#statusBuilder.build(this.#core.status(), this.#running, conflicts)
   }
 
   onMessages(from: NodeId, messages: readonly Message[]): void {
@@ -231,11 +223,6 @@ export class CoreLoop {
     }
   }
 
-  #coreStatus(): ReturnType<RaftNode['status']> {
-    this.#status ??= this.#core.status()
-    return this.#status
-  }
-
   #onTicks(count: number): void {
     this.#ticksDue += count
     this.#compactionDue = true
@@ -243,7 +230,7 @@ export class CoreLoop {
   }
 
   #turn(): void {
-    this.#status = null
+    this.#updateCandidacy()
     for (const { from, messages } of this.#inbox.splice(0))
       for (const message of messages) if (message.from === from) this.#receive(message)
     this.#advanceTime()
@@ -258,12 +245,20 @@ export class CoreLoop {
     this.#outbox.send()
     if (this.#core.hasReady(this.#wanted)) this.schedule()
     if (this.#running) this.#commitNotice.update()
-    this.#status = null
     this.#events.onTurnEnd()
   }
 
   get #wanted(): Wanted {
-    return { write: !this.#logWriter.busy, apply: this.#applyLoop.idle }
+    return { write: !this.#logWriter.busy, apply: true }
+  }
+
+  /**
+   * The core does not campaign while it believes that its disk is stalled, and a stalled main thread calls for the same.
+   * A leader is not told of that, because `StallWatch` chooses its successor by other evidence than the disks.
+   */
+  #updateCandidacy(): void {
+    const mustNotCampaign = this.#events.isMainThreadStalled() && this.#core.role !== 'leader'
+    this.#core.setDiskStalled(this.#diskWatch.stalled || mustNotCampaign)
   }
 
   #receive(message: Message): void {
@@ -273,7 +268,9 @@ export class CoreLoop {
       this.#dependencies.log.warn(fields, 'a snapshot was announced without its bytes')
       return
     }
-    this.#core.step(message)
+    // To the leader, this looks like a lost message. It sends the entries again, or later a snapshot.
+    const isRefused = message.type === 'append' && message.entries.length > 0 && this.isBacklogFull
+    if (!isRefused) this.#core.step(message)
     this.contact.recordMessage(message, this.#dependencies.clock.monotonicMs())
     if (message.type === 'heartbeat-response' || message.type === 'vote-response')
       this.#entryClock.recordPeerClock(message.from, message.clockMs)
@@ -283,6 +280,7 @@ export class CoreLoop {
     if (this.#ticksDue === 0) return
     for (; this.#ticksDue > 0; this.#ticksDue--) {
       this.#diskWatch.tick()
+      this.#events.onTick()
       this.#core.tick()
     }
     // At startup, a committed but unapplied membership may have prevented an election.
@@ -290,7 +288,11 @@ export class CoreLoop {
     const { role, leaderId, term, commit, quorumSilentTicks } = this.#core.status()
     this.ledgerClock.tick({ term, commit, quorumSilentTicks, leaderHeardMs: this.contact.heardMs })
     const nowMs = this.#dependencies.clock.monotonicMs()
-    this.notices.onTime(nowMs, this.#diskWatch.stuck, role === 'leader' ? 0 : leaderId)
+    const faults = {
+      isDiskStuck: this.#diskWatch.stuck,
+      isStalled: this.#events.isMainThreadStalled(),
+    }
+    this.notices.onTime(nowMs, faults, role === 'leader' ? 0 : leaderId)
     this.#events.onTime(nowMs)
   }
 
@@ -301,11 +303,11 @@ export class CoreLoop {
     this.#outbox.send()
     if (ready.status !== null) {
       if (ready.status.role !== 'leader') this.#snapshots?.abortSends()
-      this.#events.onRole(ready.status)
+      this.#events.onRole()
     }
     if (ready.write !== null) this.#write(ready.write)
     for (const readState of ready.readStates) this.#events.onReadState(readState)
-    if (ready.committed.length > 0) this.#applyLoop.take(ready.committed)
+    if (ready.committed.length > 0) this.#entryFeed.add(ready.committed)
   }
 
   #write(write: Write): void {
@@ -336,7 +338,7 @@ export class CoreLoop {
     if (!this.#compactionDue || this.#logWriter.busy) return
     this.#compactionDue = false
     const { firstIndex, applied } = this.#core.status()
-    const durable = this.#dependencies.stateMachine.durableIndex()
+    const durable = this.#dependencies.state().durableIndex
     const held =
       this.#snapshots === null ? this.#replicatedToAll() : this.#snapshots.compactionLimit()
     const bytes = this.#core.logBytes
@@ -349,7 +351,7 @@ export class CoreLoop {
   #onSnapshotInstalled(write: Write, mark: SnapshotMark): void {
     this.#onWritePersisted(write)
     this.#entryClock.retain(mark.membership)
-    this.#events.onApplied(mark.index)
+    this.#events.onInstalled(mark.index)
   }
 
   /** The last index that every member has. The leader computes it; followers learn it from heartbeats. */

@@ -3,7 +3,6 @@
 // A disk is *stalled* while one call is overdue, and *slow* while stalls keep recurring. The two are separate because a
 // stalled node does not campaign. If that outlasted the call, a cluster whose disks all take 1.5 s per write would
 // elect nobody. "Slow" forbids nothing: it only says that another node may do better.
-import type { RaftNode } from './core/index.js'
 import type { RaftMetrics } from './metrics.js'
 import type { Log } from './ports.js'
 
@@ -28,11 +27,10 @@ export type DiskWatchOptions = {
 }
 
 export type DiskWatchDependencies = {
-  readonly core: RaftNode
   readonly log: Log
   readonly metrics: RaftMetrics
-  /** Runs work that changes the Raft core, unless the node has stopped; a throw is fatal. */
-  readonly guard: (work: () => void) => void
+  /** Called when `stalled` has changed. */
+  readonly onChange: () => void
 }
 
 /** Counts ticks rather than time. A paused process gets few ticks, so its pause is not blamed on the disk. */
@@ -94,12 +92,12 @@ export class DiskWatch {
   }
 
   callEnded(): void {
-    const { core, log, guard } = this.#dependencies
+    const { log, onChange } = this.#dependencies
     const waitedMs = this.waitMs
     this.#ticks = null
     if (!this.#stalled) return
     this.#stalled = false
-    guard(() => core.setDiskStalled(false))
+    onChange()
     log.info({ waitedMs }, 'the log disk is responding again')
   }
 
@@ -121,9 +119,9 @@ export class DiskWatch {
   }
 
   #beginStall(): void {
-    const { core, log, metrics } = this.#dependencies
+    const { log, metrics, onChange } = this.#dependencies
     this.#stalled = true
-    core.setDiskStalled(true)
+    onChange()
     metrics.diskStallsTotal?.()
     log.warn({ waitedMs: this.waitMs }, 'the log disk is not responding')
     if (!this.#slow && this.#sinceStallMs <= REPEATED_STALL_MS) {

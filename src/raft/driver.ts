@@ -1,4 +1,5 @@
 // Raft's public interface, implemented by raft-driver.ts.
+import type { Log } from '../lib/index.js'
 import type {
   Index,
   MembershipChange,
@@ -14,6 +15,7 @@ export type RaftDriverOptions = {
   readonly nodeId: NodeId
   /** Length of one tick. Ticks are derived from elapsed time, not from counting timer callbacks. */
   readonly tickMs: number
+  readonly heartbeatMs: number
   /**
    * If more than this many ticks pass between two checks of the clock, the process has stalled. Queued messages are
    * then handled before any ticks.
@@ -21,6 +23,11 @@ export type RaftDriverOptions = {
   readonly stallTicksMax: number
   /** The most entries applied at once, so that the event loop is blocked for less than 10 ms. */
   readonly applyEntriesMax: number
+  /**
+   * While this much is committed but not applied, the node accepts no more entries. The log is in memory, and cannot be
+   * compacted beyond what is applied.
+   */
+  readonly unappliedBytesMax: number
   /** The log is compacted once this many entries can be dropped. */
   readonly compactEntries: number
   /** Entries retained after compaction for slow followers. */
@@ -31,6 +38,8 @@ export type RaftDriverOptions = {
    * A log store call that takes longer than this counts as a stalled disk, and a leader hands over if others can lead.
    */
   readonly diskStallMs: number
+  /** A main thread that is silent for this long is stalled. Its node then neither campaigns nor stays the leader. */
+  readonly mainStallMs: number
 }
 
 export type RoleStatus = { readonly role: Role; readonly term: Term; readonly leaderId: NodeId }
@@ -46,6 +55,17 @@ export class RaftError extends Error {
   }
 }
 
+export function notRunning(): RaftError {
+  return new RaftError('stopped', 'this node is not running')
+}
+
+export function logFatalError(log: Log, error: Error): void {
+  log.error(
+    { err: error },
+    'fatal error: this node cannot continue and has stopped acknowledging entries',
+  )
+}
+
 /** What the leader knows about one member's log. */
 export type MemberProgress = Omit<PeerProgress, 'waitTicks' | 'writeTicks'> & {
   /** How long the oldest entry that it lacks has waited for it; 0 if it has them all. */
@@ -56,6 +76,8 @@ export type MemberProgress = Omit<PeerProgress, 'waitTicks' | 'writeTicks'> & {
   readonly isDiskStuck: boolean
   /** It has reported that it cannot serve clients, for example because it applies entries late. */
   readonly cannotServe: boolean
+  /** It has reported that its main thread is stalled. It then also cannot serve. */
+  readonly isStalled: boolean
 }
 
 export type RaftStatus = Omit<RaftNodeStatus, 'progress'> & {
@@ -67,6 +89,8 @@ export type RaftStatus = Omit<RaftNodeStatus, 'progress'> & {
   readonly confirmationAgeMs: number | null
   /** How long the oldest entry that is known to be committed has waited to be applied here; 0 if none is waiting. */
   readonly applyWaitMs: number
+  /** The age of the facts that come from the Raft thread. It is included in `leaderHeardMs`. */
+  readonly copyAgeMs: number
   /** Monotonic ms since this node last heard from a leader; null if never. On the leader, 0 while a quorum responds. */
   readonly leaderHeardMs: number | null
   /** The leader that Raft follows, if it does not answer this node. `leaderId` is 0 then. */
@@ -97,13 +121,6 @@ export type RaftStatus = Omit<RaftNodeStatus, 'progress'> & {
 
 /** The part of Raft that request handling (the gateway) uses. Implemented by RaftDriver. */
 export interface Raft {
-  /**
-   * Appends the command on the leader. 'accepted' does not mean committed, since a new leader may overwrite it. The
-   * caller watches for its command to be applied, and proposes it again if needed.
-   * @param awaitedBy the only node that waits for the command. The others may learn a little later that it is
-   * committed. If omitted, all nodes are told at once.
-   */
-  propose(command: Uint8Array, awaitedBy?: NodeId): 'accepted' | 'not-leader' | 'overloaded'
   /** Resolves when the change is applied here. @throws RaftError change-refused, no-leader, deadline */
   changeMembership(change: MembershipChange, deadlineMs: number): Promise<void>
   /**
@@ -115,6 +132,7 @@ export interface Raft {
   readIndex(quorum: boolean, deadlineMs: number): Promise<Index>
   /** Resolves once `index` is applied here. @throws RaftError deadline, stopped */
   waitApplied(index: Index, deadlineMs: number): Promise<void>
+  /** Normally at most 50 ms old. A change of role, term or leader arrives at once. */
   status(): RaftStatus
   /** A cheap subset of `status`. */
   roleStatus(): RoleStatus
@@ -141,8 +159,9 @@ export interface Raft {
   /**
    * On the leader, appends an empty entry unless the last one is younger than `maxAgeMs`. An idle cluster has no other
    * way to find out whose disk works.
+   * @returns the last index of the log, which `status` then includes
    */
-  probeDisks(maxAgeMs: number): void
-  /** Sends a non-Raft message, such as a forwarded command, over the peer link. It may be lost. */
+  probeDisks(maxAgeMs: number): Promise<Index>
+  /** Sends a non-Raft message, such as forwarded commands, to a peer or to this node itself. It may be lost. */
   sendApplication(to: NodeId, frame: Uint8Array): void
 }

@@ -1,7 +1,12 @@
 // Raft: the replicated log, elections, members, snapshots.
 export { ClusterBootstrap } from './bootstrap/cluster-bootstrap.js'
-export type { AddressBook } from './bootstrap/cluster-policy.js'
+export type { Admission } from './bootstrap/cluster-policy.js'
 export { createPeerPolicy } from './bootstrap/cluster-policy.js'
+export type { ChannelMessage, Remote } from './channel/channel.js'
+export { Channel } from './channel/channel.js'
+export type { StateCopy, StatusCopy } from './channel/messages.js'
+export { stateCopyOf } from './channel/messages.js'
+export { remoteSnapshots, serveSnapshots } from './channel/remote-snapshots.js'
 export type {
   Entry,
   HardState,
@@ -80,12 +85,14 @@ export type {
 } from './ports.js'
 export type { RaftDriverDependencies } from './raft-driver.js'
 export { RaftDriver } from './raft-driver.js'
+export type { ReplicatorDependencies } from './replicator.js'
+export { Replicator } from './replicator.js'
 export type { SnapshotPorts, SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
 export { systemClock } from './system-clock.js'
 export type { NodeIdentity } from './ws-transport/identity.js'
 export type { PeerTls } from './ws-transport/link-context.js'
 export { type LinkState, linkStates, type PeerLinkHealth } from './ws-transport/link-monitor.js'
-export type { PeerPolicy } from './ws-transport/peer-policy.js'
+export type { PeerPolicy, PeerRefusal } from './ws-transport/peer-policy.js'
 export { isPeerPortAnswering } from './ws-transport/probe-port.js'
 export { WsSnapshotStreams } from './ws-transport/ws-streams.js'
 export type { PeerLinkTraffic, WsTransportOptions } from './ws-transport/ws-transport.js'

@@ -1,11 +1,12 @@
 // Timestamps for log entries. They advance with elapsed time, so wall clock jumps cannot move them while the cluster
 // runs. They are adjusted gradually (slewed) toward the median of the voters' wall clocks, which `EntryClock` provides.
 // That median also measures how long the whole cluster was down.
+import type { StateCopy } from './channel/messages.js'
 import type { Membership, RaftNode } from './core/index.js'
 import { ElapsedTime } from './elapsed-time.js'
 import type { EntryClock } from './entry-clock.js'
 import { type Outage, OutageWatch, type QuorumFacts } from './outage-watch.js'
-import type { Clock, StateMachine } from './ports.js'
+import type { Clock } from './ports.js'
 
 const SECOND_MS = 1_000
 const HOUR_MS = 3_600_000
@@ -64,7 +65,7 @@ export type LedgerClockDependencies = {
   readonly core: RaftNode
   readonly clock: Clock
   readonly entryClock: EntryClock
-  readonly stateMachine: StateMachine
+  readonly state: () => StateCopy
   readonly electionMs: number
 }
 
@@ -156,14 +157,14 @@ export class LedgerClock {
     this.#lastTickMs = nowMs
     this.#elapsed.detectSuspend()
     if (this.#leadership === null) return
-    const { core, stateMachine } = this.#dependencies
+    const { core, state } = this.#dependencies
     const differenceMs = this.#differenceMs()
     if (differenceMs !== null && Math.abs(differenceMs) <= CLOCK_STEP_MS) {
       const slewMsMax = elapsedMs / SLEW_DIVISOR
       this.#advance(Math.max(-slewMsMax, Math.min(slewMsMax, differenceMs)))
     }
     const lastMs = core.lastEntry.timeMs
-    const isPaused = stateMachine.time?.pauses?.some(({ untilMs }) => untilMs > lastMs)
+    const isPaused = state().time?.pauses?.some(({ untilMs }) => untilMs > lastMs)
     const idleMs = isPaused ? PAUSED_IDLE_ENTRY_MS : IDLE_ENTRY_MS
     // `lastMs` is 0 while no entry has a timestamp.
     if (lastMs > 0 && this.#unroundedStampMs() - lastMs >= idleMs)
@@ -173,6 +174,11 @@ export class LedgerClock {
   /** Whether this node leads and can issue timestamps. Until then its time may not account for downtime. */
   get canStamp(): boolean {
     if (this.#leadership === null) this.syncWithLog()
+    return this.#leadership !== null
+  }
+
+  /** Like `canStamp`, as of the last `syncWithLog`. */
+  get isLeading(): boolean {
     return this.#leadership !== null
   }
 
@@ -202,17 +208,17 @@ export class LedgerClock {
   }
 
   get #correctionMs(): number {
-    return this.#dependencies.stateMachine.time?.addedMs ?? 0
+    return this.#dependencies.state().time?.addedMs ?? 0
   }
 
   /** After a restart, waits until the whole log is applied, since it may contain a time adjustment. */
   #beginLeadership(lastIndex: number): void {
-    const { stateMachine } = this.#dependencies
+    const { time, applied } = this.#dependencies.state()
     const isLogEmpty = this.#anchor.stampMs === 0
     if ((isLogEmpty || this.#isFromDisk) && this.#awaitsTieBreak()) return
     if (isLogEmpty) this.#anchor = { stampMs: this.#votersClockMs(), atMs: this.#elapsed.nowMs() }
     const isStart = this.#isFromDisk && !isLogEmpty
-    if (isStart && stateMachine.time !== undefined && stateMachine.applied.index < lastIndex) return
+    if (isStart && time !== undefined && applied.index < lastIndex) return
     const standstillMs = isStart ? this.#downtimeMs() : 0
     this.#advance(standstillMs)
     this.#isFromDisk = false
@@ -244,7 +250,7 @@ export class LedgerClock {
 
   /** Cluster downtime according to the voters' clocks; 0 if they are unknown or implausible. */
   #downtimeMs(): number {
-    const { setBackMs = null } = this.#dependencies.stateMachine.time ?? {}
+    const { setBackMs = null } = this.#dependencies.state().time ?? {}
     const differenceMs = Math.floor(this.#differenceMs() ?? 0)
     return downtimeMsOf(differenceMs, { stampMs: this.#unroundedStampMs(), setBackMs })
   }

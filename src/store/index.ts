@@ -7,7 +7,7 @@ export type { CheckOptions, CheckReport } from './check/check-state.js'
 export { checkState, checkStateFile } from './check/check-state.js'
 export type { CheckArea, CheckFinding } from './check/findings.js'
 export { readMisplacedNotes } from './check/misplaced-notes.js'
-export { decodeRequest, encodeRequest, predecodeRequest } from './codec/request-codec.js'
+export { decodeRequest, encodeRequest, versionOfOwnRequest } from './codec/request-codec.js'
 export {
   assertRoomToConvert,
   convertState,

@@ -4,7 +4,7 @@ import { packr, unpackFrame } from '../../src/gateway/frame-fields.js'
 import { LeaderViewExchange } from '../../src/gateway/leader-view.js'
 import { canStore } from '../../src/lib/index.js'
 import type { Raft, RaftStatus, RoleStatus } from '../../src/raft/index.js'
-import { SimClock } from '../support/sim-clock.js'
+import { SimClock, settle } from '../support/sim-clock.js'
 import { t } from '../support/tap.js'
 
 /** The leader's replication progress for one node. */
@@ -16,7 +16,7 @@ function node(role: RoleStatus['role'], sent: Uint8Array[]) {
   const raft = {
     roleStatus: () => ({ role, term: 3, leaderId: 1 }),
     status: () => ({ ...status, role, clocksAheadMs: 1_500 }) as unknown as RaftStatus,
-    probeDisks: () => {},
+    probeDisks: async () => status.lastIndex,
     sendApplication: (_to: number, frame: Uint8Array) => sent.push(frame),
   } as unknown as Raft
   // `sessionStart` counts the node's starts; requests and responses carry it. Any number will do.
@@ -33,6 +33,7 @@ for (const probesDisks of [false, true])
     const follower = node('follower', requests)
     const view = follower.ask(1_000, { probesDisks })
     node('leader', responses).onFrame(2, requests[0] as Uint8Array)
+    await settle()
     follower.onFrame(1, responses[0] as Uint8Array)
     t.match(await view, { leaderId: 1, progress: [peer], clocksAheadMs: 1_500 })
   })

@@ -1,6 +1,7 @@
 // The statistics of event loop lag come from the lateness of Raft's ticks.
 
 import { addLoopLag, createRegistry } from '../../src/observe/index.js'
+import { stallLog } from '../../src/raft/stall-log.js'
 import { Ticker } from '../../src/raft/ticker.js'
 import { SimClock } from '../support/sim-clock.js'
 import { t } from '../support/tap.js'
@@ -22,8 +23,11 @@ t.test('a blocked loop shows in the next scrape, and not in the one after', asyn
     { tickMs: 25, stallTicksMax: 4 },
     {
       clock: process,
-      log: { debug: ignore, info: ignore, warn: ignore, error: ignore },
-      metrics: { loopLagSeconds: addLoopLag(registry) },
+      ...stallLog({
+        clock: process,
+        log: { debug: ignore, info: ignore, warn: ignore, error: ignore },
+        metrics: { loopLagSeconds: addLoopLag(registry) },
+      }),
       onTicks: ignore,
     },
   ).start()

@@ -2,7 +2,7 @@
 // event loop turn.
 
 import { ApplyLoop } from '../../src/raft/apply-loop.js'
-import type { Entry } from '../../src/raft/core/index.js'
+import type { ApplyEntry } from '../../src/raft/index.js'
 import { MemoryStateMachine } from '../support/memory-state-machine.js'
 import { RaftCluster } from '../support/raft-cluster.js'
 import { SimClock } from '../support/sim-clock.js'
@@ -16,58 +16,44 @@ const MEMBERSHIP = {
   autoLeave: false,
 }
 
-function entries(first: number, last: number, membershipAt = 0): Entry[] {
+function entries(first: number, last: number): ApplyEntry[] {
   return Array.from({ length: last - first + 1 }, (_, offset) => {
     const index = first + offset
-    const kind = index === membershipAt ? 'membership' : 'command'
-    return { index, term: 1, kind, timeMs: index, data: Buffer.from(`${index}`) }
+    const data = Buffer.from(`${index}`)
+    return { index, term: 1, kind: 'command', timeMs: index, data, membership: null }
   })
 }
 
 function createApplyLoop(entriesMax: number) {
   const clock = new SimClock()
   const state = new MemoryStateMachine(MEMBERSHIP)
-  const calls: string[] = []
+  const reported: (number | undefined)[] = []
   const loop = new ApplyLoop(
     { entriesMax },
     {
-      core: {
-        applyMembershipChange: ({ index }) => {
-          calls.push(`change ${index}`)
-          return { ...MEMBERSHIP, voters: [1, index] }
-        },
-        applied: index => void calls.push(`applied ${index}`),
-      },
       stateMachine: state,
       clock: clock.node(),
-      metrics: { applyEntries: count => calls.push(`${count} entries`) },
+      metrics: {},
       guard: work => work(),
-      onEntry: () => {},
-      onApplied: index => void calls.push(`told ${index}`),
+      onApplied: slice => void reported.push(slice.at(-1)?.index),
     },
   )
-  return { clock, state, calls, loop }
+  return { clock, state, reported, loop }
 }
 
-t.test(
-  'the first slice is applied at once, then one per turn, and the core is notified of each',
-  async t => {
-    const { clock, state, calls, loop } = createApplyLoop(4)
-    loop.take(entries(1, 10))
-    t.same(state.slices, [4])
-    t.notOk(loop.idle)
-    await clock.step()
-    t.same(state.slices, [4, 4])
-    await clock.step()
-    t.same(state.slices, [4, 4, 2])
-    t.ok(loop.idle)
-    t.same(
-      calls.filter(call => call.startsWith('applied')),
-      ['applied 4', 'applied 8', 'applied 10'],
-    )
-    t.equal(state.applied.index, 10)
-  },
-)
+t.test('entries of one turn share slices, and each turn applies and reports one slice', async t => {
+  const { clock, state, reported, loop } = createApplyLoop(4)
+  loop.add(entries(1, 3))
+  loop.add(entries(4, 7))
+  await clock.step()
+  t.same(state.slices, [4])
+  loop.add(entries(8, 10))
+  await clock.step()
+  t.same(state.slices, [4, 4])
+  await clock.step()
+  t.same(state.slices, [4, 4, 2])
+  t.same(reported, [4, 8, 10])
+})
 
 t.test('slices that take long become smaller, and grow again when they are quick', async t => {
   const { clock, state, loop } = createApplyLoop(8)
@@ -78,30 +64,14 @@ t.test('slices that take long become smaller, and grow again when they are quick
     clock.nowMs += slice.length * entryMs
     apply(slice)
   }
-  loop.take(entries(1, 17))
-  while (!loop.idle) await clock.step()
+  loop.add(entries(1, 17))
+  while (state.applied.index < 17) await clock.step()
   t.same(state.slices, [8, 4, 2, 2, 1])
   entryMs = 0.1
-  loop.take(entries(18, 18 + 2 + 4 + 8 + 8 - 1))
-  while (!loop.idle) await clock.step()
+  loop.add(entries(18, 39))
+  while (state.applied.index < 39) await clock.step()
   t.same(state.slices.slice(5), [2, 4, 8, 8])
 })
-
-t.test('entries are not taken while others are being applied', async t => {
-  const { loop } = createApplyLoop(4)
-  loop.take(entries(1, 10))
-  t.throws(() => loop.take(entries(11, 12)), { message: 'one apply is in flight at a time' })
-})
-
-t.test(
-  'a membership entry is applied to the core first, and the state machine gets the new membership',
-  async t => {
-    const { state, calls, loop } = createApplyLoop(4)
-    loop.take(entries(1, 3, 2))
-    t.same(calls, ['change 2', 'applied 3', '3 entries', 'told 3'])
-    t.same(state.memberships.at(-1), { index: 2, membership: { ...MEMBERSHIP, voters: [1, 2] } })
-  },
-)
 
 t.test('nodes that apply one entry per turn lose none while more arrive', async t => {
   const cluster = await new RaftCluster({ driver: { applyEntriesMax: 1 } }).start()

@@ -10,10 +10,9 @@ function newWatch() {
   const watch = new DiskWatch(
     { tickMs: TICK_MS, diskStallMs: 1_000 },
     {
-      core: { setDiskStalled: ignore } as never,
       log: { info: ignore, warn: ignore } as never,
       metrics: {},
-      guard: work => work(),
+      onChange: ignore,
     },
   )
   function wait(durationMs: number): void {

@@ -129,7 +129,7 @@ t.test('a node does not become leader until it is allowed to vote', async t => {
   const node = cluster.node(1)
   await cluster.clock.run(5_000)
   t.equal(node.driver.status().role, 'follower')
-  node.driver.allowVote()
+  node.core.allowVote()
   await cluster.leader()
   t.equal(node.driver.status().role, 'leader')
 })

@@ -8,7 +8,7 @@ import { MemoryDisk } from '../support/memory-log-store.js'
 import { SimClock } from '../support/sim-clock.js'
 import { t } from '../support/tap.js'
 import { membershipOf } from './core/core-node.js'
-import { entriesOf, nodeWithLog } from './core/messages.js'
+import { entriesOf } from './core/messages.js'
 
 t.test('an installed snapshot replaces the log before the install counts as complete', async t => {
   const disk = new MemoryDisk()
@@ -17,7 +17,7 @@ t.test('an installed snapshot replaces the log before the install counts as comp
   await logStore.append({ hardState, entries: entriesOf([1, 1]), sync: true })
   const watch = new DiskWatch(
     { tickMs: 10, diskStallMs: 1_000 },
-    { core: nodeWithLog([]).core, log: silentLog, metrics: {}, guard: work => work() },
+    { log: silentLog, metrics: {}, onChange: () => {} },
   )
   const clock = new SimClock().node()
   const writer = new LogWriter({ logStore, clock, metrics: {}, watch, onError: t.error })

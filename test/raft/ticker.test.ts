@@ -1,6 +1,7 @@
 // Which stalls of the process are worth a warning, and what it names.
 
 import { Activities } from '../../src/lib/index.js'
+import { stallLog } from '../../src/raft/stall-log.js'
 import { systemClock } from '../../src/raft/system-clock.js'
 import { Ticker } from '../../src/raft/ticker.js'
 import { t } from '../support/tap.js'
@@ -17,7 +18,7 @@ t.test('only a short stall just after the start is no warning', async t => {
   const clock = { ...systemClock, monotonicMs: () => nowMs, after }
   new Ticker(
     { tickMs: 10, stallTicksMax: 10 },
-    { clock, log, metrics: {}, onTicks: () => {} },
+    { clock, ...stallLog({ clock, log, metrics: {} }), onTicks: () => {} },
   ).start()
   for (const stallMs of [200, 5_000, 200]) {
     nowMs += stallMs
@@ -42,7 +43,7 @@ t.test('the warning names the activity that took much of the stall', async t => 
   const activities = new Activities(() => nowMs)
   new Ticker(
     { tickMs: 10, stallTicksMax: 10 },
-    { clock, log, metrics: {}, onTicks: () => {}, activities },
+    { clock, ...stallLog({ clock, log, metrics: {}, activities }), onTicks: () => {} },
   ).start()
   const runAndTick = (...pieces: readonly (readonly [name: string | null, ms: number])[]): void => {
     for (const [name, ms] of pieces) {

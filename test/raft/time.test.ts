@@ -13,13 +13,11 @@ function createTicker() {
   const process = clock.node()
   const ticks: number[] = []
   const stalls: number[] = []
-  const log = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} }
   const ticker = new Ticker(
     { tickMs: 10, stallTicksMax: 5 },
     {
       clock: process,
-      log,
-      metrics: { loopStallSeconds: seconds => stalls.push(seconds) },
+      onStall: stallMs => stalls.push(stallMs / 1000),
       onTicks: count => ticks.push(count),
     },
   )

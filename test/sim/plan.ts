@@ -19,6 +19,10 @@ export const faultKinds = [
   'crash-while-voting',
   'crash-while-writing',
   'pause',
+  // Only the main thread is paused, while the Raft thread runs on.
+  'stall',
+  // Messages between the two threads are delayed.
+  'slow-channel',
   'isolate',
   'isolate-leader',
   'cut-one-way',
@@ -102,8 +106,15 @@ export function randomPlan(seed: number, random: () => number): Plan {
       // One entry per append, so that a follower catches up in many steps.
       ...(random() < 0.4 ? { appendBytesMax: 1, inflightMessagesMax: 4 } : {}),
     },
-    // A node that misses this many entries, or joins, needs a snapshot.
-    driver: { compactEntries: random() < 0.5 ? 20 : 50, tailEntries: random() < 0.5 ? 0 : 10 },
+    driver: {
+      // A node that misses this many entries, or joins, needs a snapshot.
+      compactEntries: random() < 0.5 ? 20 : 50,
+      tailEntries: random() < 0.5 ? 0 : 10,
+      // Short enough for the stalls of a run to cause hand-overs.
+      mainStallMs: 450,
+      // In some runs, a node refuses entries once about ten commands wait to be applied.
+      ...(random() < 0.3 ? { unappliedBytesMax: 1_000 } : {}),
+    },
     faults: members === 'raft' ? [...faults, 'membership'] : faults,
     faultRate: 0.05 + random() * 0.2,
     clients: 5,

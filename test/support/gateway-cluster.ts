@@ -8,6 +8,7 @@ import {
   gatewayDefaults,
   type ReadContext,
   type SubmitContext,
+  serveCommandVersions,
 } from '../../src/gateway/index.js'
 import {
   type Allocation,
@@ -112,6 +113,18 @@ export class GatewayNode {
     return this.#life.process
   }
 
+  get mainThread() {
+    return this.#life.mainThread
+  }
+
+  get channel() {
+    return this.#life.channel
+  }
+
+  get replicator() {
+    return this.#life.replicator
+  }
+
   get transport() {
     return this.#life.transport
   }
@@ -139,17 +152,19 @@ export class GatewayNode {
         stateMachine: this.store,
         record,
         ...(this.world.options.snapshots ? { snapshots: this.snapshots() } : {}),
+        hasCommandGate: true,
         onApplication: (from, frame) => this.gateway.onFrame(from, frame),
       },
     )
+    const versionLimit = (): number => this.versionLimit
+    serveCommandVersions(this.channel.main, { store: this.store, versionLimit })
     this.gateway = new Gateway(
       { ...gatewayDefaults, ...this.#gatewayOptions, nodeId, sessionStart: this.startCount },
       {
         raft: this.driver,
         store: this.store,
-        clock: this.process,
+        clock: this.mainThread,
         log: record.log,
-        versionLimit: () => this.versionLimit,
         onForgottenStart: this.driver.onForgottenStart,
       },
     )

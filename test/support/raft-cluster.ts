@@ -47,6 +47,18 @@ export class ClusterNode {
     return this.#life.process
   }
 
+  get mainThread() {
+    return this.#life.mainThread
+  }
+
+  get channel() {
+    return this.#life.channel
+  }
+
+  get replicator() {
+    return this.#life.replicator
+  }
+
   get transport() {
     return this.#life.transport
   }
@@ -122,7 +134,7 @@ export class ClusterNode {
   }
 
   propose(text: string): 'accepted' | 'not-leader' | 'overloaded' {
-    return this.driver.propose(Buffer.from(text))
+    return this.#life.replicator.propose(Buffer.from(text))
   }
 
   /** Index that a read at this node must wait for. */

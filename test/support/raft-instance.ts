@@ -1,12 +1,17 @@
-// One run ("life") of a simulated node, from start to crash, with a real Raft driver and core.
+// One run ("life") of a simulated node, from start to crash, with both halves of the real Raft driver and its core.
+import { CommandGate } from '../../src/gateway/index.js'
 import { RaftNode, type RaftNodeOptions } from '../../src/raft/core/index.js'
 import {
-  type HistoryConflict,
+  type Clock,
   type NodeId,
   RaftDriver,
   type RaftDriverOptions,
+  Replicator,
+  remoteSnapshots,
   type SnapshotStore,
   type StateMachine,
+  serveSnapshots,
+  stateCopyOf,
 } from '../../src/raft/index.js'
 import type { MemoryDisk } from './memory-log-store.js'
 import { MemoryStreams } from './memory-streams.js'
@@ -14,6 +19,7 @@ import type { MemoryTransport } from './memory-transport.js'
 import type { NodeDiagnostics } from './node-diagnostics.js'
 import type { SimProcess } from './sim-clock.js'
 import type { SimWorld } from './sim-cluster.js'
+import { SimChannel, SimThread } from './sim-threads.js'
 
 export type RaftInstanceOptions = {
   readonly nodeId: NodeId
@@ -34,14 +40,19 @@ export type RaftInstanceDependencies = {
   /** If absent, the node neither sends nor receives snapshots. */
   readonly snapshots?: SnapshotStore
   readonly onApplication?: (from: NodeId, frame: Uint8Array) => void
+  /** Whether forwarded commands are accepted. The main thread must then call `serveCommandVersions`. */
+  readonly hasCommandGate?: boolean
   /** Lets a test substitute a core that records its inputs and outputs. */
   readonly newCore?: (...parts: ConstructorParameters<typeof RaftNode>) => RaftNode
 }
 
 export class RaftInstance {
   readonly process: SimProcess
+  readonly mainThread: SimThread
+  readonly channel: SimChannel
   readonly transport: MemoryTransport
   readonly core: RaftNode
+  readonly replicator: Replicator
   readonly driver: RaftDriver
   /** The streams that carry snapshots; null if snapshot transfer is off. */
   readonly streams: MemoryStreams | null
@@ -56,6 +67,8 @@ export class RaftInstance {
     this.#nodeId = nodeId
     this.#dependencies = dependencies
     this.process = clock.node(options.wallOffsetMs)
+    this.mainThread = new SimThread(this.process)
+    this.channel = new SimChannel(this.process, this.mainThread)
     finishInstall(disk, stateMachine)
     const diskMs = options.diskMs ?? (() => world.options.diskMs)
     const { store, loaded } = disk.open((done, fsyncCount) =>
@@ -65,29 +78,64 @@ export class RaftInstance {
     this.core = newCore(coreOptions, { ...loaded, applied: stateMachine.applied }, random)
     this.transport = network.transport(nodeId, this.process)
     this.streams = snapshots === undefined ? null : new MemoryStreams(network, nodeId, this.process)
-    const history = {
-      onConflict: (conflict: HistoryConflict) => void record.conflicts.push(conflict),
-    }
-    const isNonVoter = (id: NodeId): boolean => world.options.nonVoterIds?.includes(id) === true
-    this.driver = new RaftDriver(
-      { ...driverDefaults, ...world.options.driver, ...options.driver, nodeId },
+    const driverOptions = { ...driverDefaults, ...world.options.driver, ...options.driver, nodeId }
+    const heartbeatMs = coreOptions.heartbeatTicks * driverOptions.tickMs
+    const { log, metrics } = record
+    const { main, raft } = this.channel
+    const { streams } = this
+    this.replicator = new Replicator(
+      { ...driverOptions, heartbeatMs },
       {
         core: this.core,
         logStore: store,
         transport: this.transport,
-        stateMachine,
-        clock: this.process,
+        channel: raft,
+        state: stateCopyOf(stateMachine),
+        clock: this.#raftThreadClock(),
         random,
-        log: record.log,
-        metrics: record.metrics,
-        ...(snapshots === undefined || this.streams === null
-          ? {}
-          : { snapshots: { store: snapshots, streams: this.streams, isNonVoter } }),
+        log,
+        metrics,
+        sharesMainThread: false,
+        ...(streams && { snapshots: { ...remoteSnapshots(raft), streams } }),
+        onFrame: (from, frame) => gate?.onFrame(from, frame) ?? false,
+      },
+    )
+    const gate: CommandGate | null = dependencies.hasCommandGate
+      ? new CommandGate(nodeId, { raft: this.replicator, channel: raft, log })
+      : null
+    if (snapshots !== undefined) serveSnapshots(main, { store: snapshots })
+    this.driver = new RaftDriver(
+      { ...driverOptions, heartbeatMs },
+      {
+        channel: main,
+        status: this.replicator.statusCopy(),
+        stateMachine,
+        clock: this.mainThread,
+        random,
+        log,
+        metrics,
+        nonVoterIds: () => world.options.nonVoterIds ?? [],
         ...(onApplication === undefined ? {} : { onApplication }),
-        history,
+        onConflict: conflict => void record.conflicts.push(conflict),
         onFatal: error => record.fatal.push(error),
       },
     )
+  }
+
+  #raftThreadClock(): Clock {
+    const { process } = this
+    if (!this.#dependencies.world.options.hasExactStatus) return process
+    return {
+      monotonicMs: () => process.monotonicMs(),
+      uptimeMs: process.uptimeMs,
+      wallMs: () => process.wallMs(),
+      after: (delayMs, callback) => process.after(delayMs, callback),
+      soon: callback =>
+        process.soon(() => {
+          callback()
+          this.replicator.publishStatus()
+        }),
+    }
   }
 
   async start(): Promise<void> {
@@ -120,10 +168,12 @@ const driverDefaults = {
   tickMs: 10,
   stallTicksMax: 20,
   applyEntriesMax: 64,
+  unappliedBytesMax: 64 * 1024 * 1024,
   compactEntries: 1_000_000,
   tailEntries: 10,
   logBytesMax: 64 * 1024 * 1024,
   diskStallMs: 1_000,
+  mainStallMs: 3_000,
 }
 
 const coreDefaults = {

@@ -132,6 +132,10 @@ export class SimProcess implements Clock {
     public wallOffsetMs: number,
   ) {}
 
+  get isPaused(): boolean {
+    return this.#paused
+  }
+
   monotonicMs(): number {
     return (this.#asleepFromMs ?? this.clock.nowMs) - this.#sleptMs
   }

@@ -18,6 +18,11 @@ export type ClusterOptions = {
   readonly network: Partial<NetworkOptions>
   /** Whether nodes that can make snapshots send them to each other. */
   readonly snapshots: boolean
+  /**
+   * Gives the main thread a new copy of the Raft status after every turn of the Raft loop, so that a test can read the
+   * exact state there. Without it, the copy is as old as in the daemon.
+   */
+  readonly hasExactStatus: boolean
 }
 
 const defaults: ClusterOptions = {
@@ -29,6 +34,7 @@ const defaults: ClusterOptions = {
   core: {},
   network: {},
   snapshots: false,
+  hasExactStatus: true,
 }
 
 /** What all the nodes share. */

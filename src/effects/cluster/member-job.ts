@@ -53,7 +53,8 @@ export type MemberJobDependencies = RepeatingTaskDependencies & {
       deadlineMs: number,
     ): Promise<void>
     transferLeadership(target: number): void
-    probeDisks(maxAgeMs: number): void
+    /** Resolves to the last index of the log. */
+    probeDisks(maxAgeMs: number): Promise<number>
   }
   /** null before the cluster's first command. */
   readonly addressBook: () => readonly Member[] | null
@@ -212,11 +213,8 @@ export class MemberJob {
   }
 
   /** The last entry is never older than the request for the change, so it serves as the probe if it is recent. */
-  #probe(): void {
-    if (this.#probeIndex !== null) return
-    const { raft } = this.#dependencies
-    raft.probeDisks(LOG_WAIT_MS_MAX)
-    this.#probeIndex = raft.status().lastIndex
+  async #probe(): Promise<void> {
+    this.#probeIndex ??= await this.#dependencies.raft.probeDisks(LOG_WAIT_MS_MAX)
   }
 
   /** Checks the claim first, so that a mistake in one node's configuration cannot cost another member its address. */

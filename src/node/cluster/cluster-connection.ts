@@ -5,28 +5,28 @@ import type { ConnectedNode } from '../../effects/index.js'
 import { type ClusterIdentity, COMMAND_VERSION, COMMAND_VERSION_MIN } from '../../ledger/index.js'
 import { softwareVersion } from '../../lib/index.js'
 import {
+  type Admission,
   type Clock,
   ClusterBootstrap,
-  createPeerPolicy,
   type DirectoryIdentity,
   type Log,
   type PeerAddress,
-  type PeerPolicy,
   type PeerTls,
-  type Random,
-  WsTransport,
 } from '../../raft/index.js'
 import { type Address, isUnusedFounder, type OwnCluster } from '../../split-brain/index.js'
 import type { NodeLog } from '../open-log-and-state.js'
+import type { PeerEvent } from '../raft-thread/link-messages.js'
+import { PeerLinks } from '../raft-thread/peer-links.js'
+import { hasPeerPort } from '../raft-thread/raft-thread.js'
 import type { NodeSecrets } from '../secrets/node-secrets.js'
 import { SplitBrainGuard } from '../split-brain/split-brain-guard.js'
 import type { LiveCertificates } from '../tls/node-certificates.js'
 import { peersToDial } from './peer-addresses.js'
-import { StandaloneTransport } from './standalone-transport.js'
 import type { ProgramVersion } from './versions.js'
 
 export type ClusterConnection = {
-  readonly transport: WsTransport | StandaloneTransport
+  /** null on a standalone node. */
+  readonly links: PeerLinks | null
   readonly bootstrap: ClusterBootstrap
   /** This node's, as the configuration gives it. */
   readonly raftAddress: string
@@ -56,11 +56,11 @@ type ConnectionOptions = {
   readonly secrets?: NodeSecrets | null
 }
 
-/** Creates the transport without starting it: the Raft driver sets its handlers. */
+/** Creates the peer links without starting them. */
 export function createClusterConnection(
   config: Config,
-  { directory, empty }: NodeLog,
-  dependencies: { readonly clock: Clock; readonly random: Random; readonly log: Log },
+  { channel, directory, empty }: NodeLog,
+  dependencies: { readonly clock: Clock; readonly log: Log },
   { certificates = null, secrets = null, copyRefusal = null }: ConnectionOptions = {},
 ): ClusterConnection {
   const self = ownNodeSpec(config)
@@ -78,7 +78,14 @@ export function createClusterConnection(
       // The initial members as recorded on disk; null before bootstrap.
       beginning: recordedBootstrap,
     },
-    { saveInitialMembers: members => directory.recordBootstrap(members), log: dependencies.log },
+    {
+      saveInitialMembers(members) {
+        // From now on, peers must not take this node for an empty one.
+        links?.updateAdmission()
+        return directory.recordBootstrap(members)
+      },
+      log: dependencies.log,
+    },
   )
   // Cached, because peer links may still need it after the store has closed or failed.
   let cluster: ClusterIdentity | null = null
@@ -87,12 +94,6 @@ export function createClusterConnection(
     commandVersion: COMMAND_VERSION,
     ...(config.holdsUpgrade && { holdsUpgrade: true as const }),
   }
-  const policy = createPeerPolicy({ clusterId: config.clusterId, ...ownVersions }, bootstrap, {
-    members: () => cluster?.members ?? null,
-    isRemoved: nodeId => cluster?.removed?.includes(nodeId) === true,
-    clusterUuid: () => cluster?.clusterUuid ?? clusterUuidOf(directory.identity),
-    commandVersion: () => Math.max(cluster?.commandVersion ?? 1, COMMAND_VERSION_MIN),
-  })
   const peers = (): PeerAddress[] =>
     peersToDial({ self, bootstrap, cluster, configured: config.nodes, formerAddresses })
   const ownCluster = (): OwnCluster | null => {
@@ -101,46 +102,65 @@ export function createClusterConnection(
     const members = directory.identity.bootstrap
     return cluster ?? (clusterUuid === null ? null : { clusterUuid, members: members ?? [] })
   }
-  const secret = config.peerListen.length === 0 ? null : config.secret
+  const secret = hasPeerPort(config) ? config.secret : null
   const guard = new SplitBrainGuard(
     { self, hasPeerPort: secret !== null, identity: directory.identity, copyRefusal },
     {
       clock: dependencies.clock,
       directory,
       view: () => ({ cluster: ownCluster(), peerAddresses: peers().flatMap(allAddressesOf) }),
+      onChange: () => links?.updateAdmission(),
     },
   )
-  const transport =
+  const runId = randomUUID()
+  const admission = (): Admission => ({
+    self: {
+      clusterId: config.clusterId,
+      ...ownVersions,
+      clusterUuid: cluster?.clusterUuid ?? clusterUuidOf(directory.identity),
+      ...bootstrap.localIdentity(),
+      runId,
+      ...guard.report(),
+      ...(secrets !== null && { secrets: secrets.report }),
+    },
+    members: cluster?.members ?? null,
+    removedIds: cluster?.removed ?? [],
+    commandVersion: Math.max(cluster?.commandVersion ?? 1, COMMAND_VERSION_MIN),
+  })
+  const links: PeerLinks | null =
     secret === null
-      ? new StandaloneTransport()
-      : new WsTransport(
+      ? null
+      : new PeerLinks(
           {
             nodeId: config.nodeId,
             listen: config.peerListen,
             secret: new TextEncoder().encode(secret),
             ...(certificates === null ? {} : { tls: currentTls(certificates) }),
           },
-          { policy: reportingTo(guard, policy, secrets), ...dependencies },
+          {
+            channel,
+            clock: dependencies.clock,
+            admission,
+            onPeerEvent: event => onPeerEvent(event, bootstrap, guard),
+          },
         )
   secrets?.follow(({ main, also }) => {
-    const linkSecrets = {
-      secret: Buffer.from(main),
-      ...(also !== null && { also: Buffer.from(also) }),
-    }
-    if (transport instanceof WsTransport) transport.useSecrets(linkSecrets)
+    const encoder = new TextEncoder()
+    links?.useSecrets({
+      secret: encoder.encode(main),
+      ...(also !== null && { also: encoder.encode(also) }),
+    })
   })
-  secrets?.onReport(() => transport.announce())
-  certificates?.onChange(() => {
-    if (transport instanceof WsTransport) transport.renewCertificates()
-  })
-  const setPeers = (): void => transport.setPeers(peers())
+  secrets?.onReport(() => links?.announce())
+  certificates?.onChange(() => links?.renewCertificates(currentTls(certificates)))
+  const setPeers = (): void => links?.setPeers(peers())
   setPeers()
   bootstrap.onChange(() => {
     setPeers()
-    transport.announce()
+    links?.announce()
   })
   return {
-    transport,
+    links,
     bootstrap,
     raftAddress: self.raftAddress,
     connected: () => {
@@ -171,7 +191,7 @@ export function createClusterConnection(
         if (cluster === previous) return
         setPeers()
         // Rechecks all peer links, so that a removed member learns of its removal.
-        transport.announce()
+        links?.announce()
       }
       refreshCluster()
       return state.onApplied(refreshCluster)
@@ -187,27 +207,15 @@ function clusterUuidOf(identity: DirectoryIdentity): string | null {
   return identity.clusterUuid ?? (isUnusedFounder(identity) ? identity.dataUuid : null)
 }
 
-function reportingTo(
-  guard: SplitBrainGuard,
-  policy: PeerPolicy,
-  secrets: NodeSecrets | null,
-): PeerPolicy {
-  const runId = randomUUID()
-  return {
-    ...policy,
-    self: () => ({
-      ...policy.self(),
-      runId,
-      ...guard.report(),
-      ...(secrets !== null && { secrets: secrets.report }),
-    }),
-    onRefused(peer, refusal, by, calledAs) {
-      if (refusal.code === 'wrong-cluster') guard.dispatch({ type: 'met', peer, calledAs })
-      // What is known of a member must not be replaced by what its copy says.
-      if (refusal.code !== 'copy') policy.onRefused(peer, refusal, by)
-      else if (by === 'them')
-        guard.dispatch({ type: 'called-copy', refusal: refusal.message, peer })
-    },
+function onPeerEvent(event: PeerEvent, bootstrap: ClusterBootstrap, guard: SplitBrainGuard): void {
+  if (event.type === 'accepted') bootstrap.onPeer(event.peer)
+  else if (event.type === 'lost') bootstrap.onPeerLost(event.nodeId)
+  else {
+    const { peer, refusal, by, calledAs } = event
+    if (refusal.code === 'wrong-cluster') guard.dispatch({ type: 'met', peer, calledAs })
+    // What is known of a member must not be replaced by what its copy says.
+    if (refusal.code !== 'copy') bootstrap.onPeerRefused(peer, refusal, by)
+    else if (by === 'them') guard.dispatch({ type: 'called-copy', refusal: refusal.message, peer })
   }
 }
 
@@ -270,18 +278,7 @@ export function describeWait(bootstrap: ClusterBootstrap, isStateLoaded: boolean
   return `waiting for node ${state.missing.join(' and node ')} of the new cluster`
 }
 
-/** Uses getters, so that new connections pick up reloaded certificates. */
-function currentTls(certificates: LiveCertificates): PeerTls {
-  return {
-    get cert() {
-      return certificates.cert
-    },
-    get key() {
-      return certificates.key
-    },
-    get ca() {
-      // The configuration requires a CA whenever a peer certificate is set.
-      return certificates.ca as string
-    },
-  }
+function currentTls({ cert, key, ca }: LiveCertificates): PeerTls {
+  // The configuration requires a CA whenever a peer certificate is set.
+  return { cert, key, ca: ca as string }
 }

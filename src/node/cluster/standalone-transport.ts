@@ -11,7 +11,6 @@ export class StandaloneTransport implements Transport {
   setPeers(): void {}
   send(): void {}
   sendApplication(): void {}
-  announce(): void {}
 
   start(): Promise<void> {
     return Promise.resolve()

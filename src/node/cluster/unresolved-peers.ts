@@ -1,10 +1,5 @@
 // Tells a node that is not ready which of its peers' names do not resolve.
-import { type PeerLinkHealth, WsTransport } from '../../raft/index.js'
-
-/** Empty for a node without a peer port. */
-export function peerLinksOf(transport: unknown): readonly PeerLinkHealth[] {
-  return transport instanceof WsTransport ? transport.linkHealth : []
-}
+import type { PeerLinkHealth } from '../../raft/index.js'
 
 /** @returns clauses to append to a reason for not being ready; empty if every name resolves */
 export function describeUnresolvedPeers(links: readonly PeerLinkHealth[]): string {

@@ -11,9 +11,7 @@ import type { Store } from '../../store/index.js'
 
 export type HistoryConflictHandler = {
   /** Passed to the Raft driver. */
-  readonly history: {
-    readonly onConflict: (conflict: HistoryConflict) => void
-  }
+  readonly onConflict: (conflict: HistoryConflict) => void
   /** Why this node has stopped taking part, and what to do; null when it has not. */
   reason(): string | null
 }
@@ -33,17 +31,15 @@ export function createHistoryConflictHandler(
   const { store, directory, gateway, log, fail } = dependencies
   let reason: string | null = null
   return {
-    history: {
-      onConflict: conflict => {
-        const { index, membership } = store.applied
-        const { nodeId } = directory.identity
-        const removed = store.reads.cluster()?.removed ?? []
-        const newId = unusedNodeId(membership, removed)
-        reason = describeConflict(conflict, `ipam cluster replace ${nodeId} ${newId} ADDRESS`)
-        log.error({ applied: index }, reason)
-        gateway().setAvailability('diverged')
-        directory.recordDiverged(index, reason).catch(fail)
-      },
+    onConflict: conflict => {
+      const { index, membership } = store.applied
+      const { nodeId } = directory.identity
+      const removed = store.reads.cluster()?.removed ?? []
+      const newId = unusedNodeId(membership, removed)
+      reason = describeConflict(conflict, `ipam cluster replace ${nodeId} ${newId} ADDRESS`)
+      log.error({ applied: index }, reason)
+      gateway().setAvailability('diverged')
+      directory.recordDiverged(index, reason).catch(fail)
     },
     reason: () => reason,
   }

@@ -91,7 +91,7 @@ function bindDirectory({
     const clusterUuid = store.reads.cluster()?.clusterUuid
     if (clusterUuid === undefined || directory.identity.clusterUuid === clusterUuid) return
     unsubscribe()
-    joining.transport.announce()
+    joining.links?.announce()
     directory.recordCluster(clusterUuid).catch(fail)
   }
   const unsubscribe = store.onApplied(bind)

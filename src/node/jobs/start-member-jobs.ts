@@ -6,7 +6,7 @@ import {
   PriorityJob,
   startInvitationJob,
 } from '../../effects/index.js'
-import { systemClock, WsTransport } from '../../raft/index.js'
+import { systemClock } from '../../raft/index.js'
 import { handOverLeadership } from '../cluster/hand-over.js'
 import type { NodeResources, RunningMember } from '../node-resources.js'
 
@@ -16,14 +16,13 @@ export function startMemberJobs(
   { gateway, driver }: RunningMember,
 ): () => void {
   const common = { gateway, clock: systemClock, log }
-  const { transport } = joining
   const members = new MemberJob(memberJobDefaults, {
     ...common,
     raft: driver,
     addressBook: () => store.reads.cluster()?.members ?? null,
     connected: joining.connected,
     identify: async ({ nodeId, raftAddress }) =>
-      transport instanceof WsTransport ? transport.identify({ nodeId, raftAddress }) : null,
+      joining.links?.identify({ nodeId, raftAddress }) ?? null,
     onWake: jobWakeups(store, driver, listener => joining.bootstrap.onPeerUpdate(listener)),
   })
   const invitations = startInvitationJob({

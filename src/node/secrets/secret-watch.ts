@@ -1,7 +1,7 @@
 // Takes a running member through a change of the cluster's secret.
 import type { SecretFiles } from '../../config/index.js'
 import { lacksSecretInUse, type MemberSecrets, type SecretReport } from '../../lib/index.js'
-import { type RaftDriver, systemClock, WsTransport } from '../../raft/index.js'
+import { type RaftDriver, systemClock } from '../../raft/index.js'
 import type { SecretFacts } from '../../service/index.js'
 import { handOverLeadership } from '../cluster/hand-over.js'
 import type { NodeResources } from '../node-resources.js'
@@ -57,11 +57,10 @@ export class SecretWatch implements SecretFacts {
 
   /** What this node needs before it can serve; null if nothing. */
   need(): string | null {
-    const { transport } = this.#opened.joining
     return describeNeed({
       own: this.#secrets.report,
       others: this.#others(),
-      isRefused: transport instanceof WsTransport && transport.isSecretRefused,
+      isRefused: this.#opened.joining.links?.facts?.isSecretRefused === true,
       alsoFile: this.#files.also,
       isLeader: this.#isLeader,
     })

@@ -5,8 +5,9 @@ import { networkInterfaces } from 'node:os'
 import { setTimeout } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { type HostPort, isLoopbackHost, parseHostPort } from '../../config/index.js'
-import type { PeerAddress, WsTransport } from '../../raft/index.js'
+import type { PeerAddress } from '../../raft/index.js'
 import type { Place } from '../../split-brain/index.js'
+import type { LinkFacts } from '../raft-thread/link-messages.js'
 
 const OWN_CALL_MS = 1_000
 const POLL_MS = 20
@@ -15,7 +16,7 @@ const EVERY_ADDRESS = ['0.0.0.0', '::']
 export type OwnPlace = {
   /** As the configuration gives it. A drill may have a copy of a member's configuration. */
   readonly raftAddress: string
-  readonly transport: Pick<WsTransport, 'addresses' | 'counters'>
+  readonly links: { readonly facts: Pick<LinkFacts, 'addresses' | 'counters'> | null }
 }
 
 export async function findOwnPlace(former: readonly PeerAddress[], own: OwnPlace): Promise<Place> {
@@ -39,7 +40,7 @@ async function checkPlace(member: PeerAddress, own: OwnPlace): Promise<Place> {
   if (localIps.length === 0 && isConfigured)
     return (await arrivesHere(address, own)) ? member : 'unconfirmed'
   if (localIps.length === 0) return null
-  const isListening = own.transport.addresses.some(
+  const isListening = own.links.facts?.addresses.some(
     ({ host, port }) =>
       port === address.port && (EVERY_ADDRESS.includes(host) || localIps.includes(host)),
   )
@@ -58,9 +59,9 @@ function isOfThisMachine(ip: string): boolean {
 }
 
 /** Behind NAT, only a call to its own address tells. Nothing is sent, so another node there takes no notice. */
-async function arrivesHere(address: HostPort, { transport }: OwnPlace): Promise<boolean> {
+async function arrivesHere(address: HostPort, { links }: OwnPlace): Promise<boolean> {
   const socket = connect(address).on('error', () => {})
-  const hasCall = (): boolean => transport.counters.connectionsAccepted > 0
+  const hasCall = (): boolean => (links.facts?.counters.connectionsAccepted ?? 0) > 0
   for (let waitedMs = 0; waitedMs < OWN_CALL_MS && !hasCall(); waitedMs += POLL_MS)
     await setTimeout(POLL_MS)
   socket.destroy()

@@ -27,6 +27,8 @@ export type GuardDependencies = {
   readonly clock: Pick<Clock, 'monotonicMs' | 'after'>
   readonly directory: Pick<DataDirectory, 'identity' | 'recordChange'>
   readonly view: () => Omit<View, 'nowMs'>
+  /** Called when `report` may have changed, before any effect of that change is carried out. */
+  readonly onChange?: () => void
 }
 
 /** The parts of an opened node that the effects need. No effect occurs before `start`. */
@@ -111,6 +113,7 @@ export class SplitBrainGuard {
     const view = this.#view()
     const { state, effects } = transition(this.#state, event, view)
     this.#state = state
+    this.#dependencies.onChange?.()
     const host = this.#host
     if (host === null) return
     for (const effect of effects) {

@@ -1,7 +1,7 @@
-// Connects the split-brain guard to the node's transport, HTTP server, Raft driver and gateway.
+// Connects the split-brain guard to the node's peer links, HTTP server, Raft driver and gateway.
 import { once } from 'node:events'
 import { deferred } from '../../lib/index.js'
-import { type Raft, WsTransport } from '../../raft/index.js'
+import type { Raft } from '../../raft/index.js'
 import { describeCopy, describeStop, type StopCause } from '../../split-brain/index.js'
 import type { NodeResources } from '../node-resources.js'
 import { joinLines } from './join-instructions.js'
@@ -10,8 +10,7 @@ import { findOwnPlace } from './own-place.js'
 /** Runs before Raft starts. @returns why the node must serve nothing; null if it may go on */
 export function startGuard(opened: NodeResources): Promise<string | null> {
   const { joining, nodeLog, nodeEnvironment, closing, http, log, fail } = opened
-  const { guard, raftAddress } = joining
-  const transport = joining.transport instanceof WsTransport ? joining.transport : null
+  const { guard, raftAddress, links } = joining
   const verdict = deferred<string | null>()
   const describe = (cause: StopCause): string =>
     cause.type === 'copy'
@@ -19,9 +18,9 @@ export function startGuard(opened: NodeResources): Promise<string | null> {
       : describeStop(cause.node, nodeLog.directory.directory)
   closing.add('split-brain guard', () => guard.close())
   guard.start({
-    ask: async address => transport?.identify(address) ?? null,
-    locate: async former => transport && findOwnPlace(former, { raftAddress, transport }),
-    announce: () => transport?.announce(),
+    ask: async address => links?.identify(address) ?? null,
+    locate: async former => links && findOwnPlace(former, { raftAddress, links }),
+    announce: () => links?.announce(),
     serve: () => verdict.resolve(null),
     refuse(cause) {
       const reason = describe(cause)

@@ -4,7 +4,6 @@ import type { BootstrapMember } from '../data-directory/identity.js'
 import type { NodeIdentity } from '../ws-transport/identity.js'
 import { type PeerPolicy, type PeerRefusal, peerRefusal } from '../ws-transport/peer-policy.js'
 import { wrongDataDirectoryMessage } from './bootstrap-decision.js'
-import type { ClusterBootstrap } from './cluster-bootstrap.js'
 import { sameMembers } from './same-members.js'
 
 /** The member list in the replicated state. */
@@ -16,30 +15,38 @@ export type AddressBook = {
   readonly members: () => readonly { nodeId: NodeId; dataUuid: string | null }[] | null
   /** Whether the node was removed. Its id is never reused. */
   readonly isRemoved: (nodeId: NodeId) => boolean
-  /** null until the cluster's first entry was applied here. */
-  readonly clusterUuid: () => string | null
   /** The command version that a peer must support: the one in use, or the minimum if that is higher. */
   readonly commandVersion: () => number
 }
 
+/** All that a handshake needs to know about this node. It is plain data, so that the Raft thread can have a copy. */
+export type Admission = {
+  readonly self: NodeIdentity
+  readonly members: ReturnType<AddressBook['members']>
+  readonly removedIds: readonly NodeId[]
+  readonly commandVersion: number
+}
+
 export function createPeerPolicy(
-  own: Pick<NodeIdentity, 'clusterId' | 'program' | 'commandVersion' | 'holdsUpgrade'>,
-  bootstrap: ClusterBootstrap,
-  addressBook: AddressBook,
+  admission: () => Admission,
+  listeners: Omit<PeerPolicy, 'self' | 'checkPeer'>,
 ): PeerPolicy {
+  const addressBook: AddressBook = {
+    members: () => admission().members,
+    isRemoved: nodeId => admission().removedIds.includes(nodeId),
+    commandVersion: () => admission().commandVersion,
+  }
   return {
-    self: () => ({ ...own, clusterUuid: addressBook.clusterUuid(), ...bootstrap.localIdentity() }),
-    checkPeer: peer => checkPeerMembership(bootstrap.localIdentity().beginning, addressBook, peer),
-    onAccepted: peer => bootstrap.onPeer(peer),
-    onRefused: (peer, refusal, by) => bootstrap.onPeerRefused(peer, refusal, by),
-    onLinkLost: nodeId => bootstrap.onPeerLost(nodeId),
+    ...listeners,
+    self: () => admission().self,
+    checkPeer: peer => checkPeerMembership(admission().self.beginning, addressBook, peer),
   }
 }
 
 /** @param initialMembers the recorded initial members; if null, any node that was not removed and is new enough is accepted */
 export function checkPeerMembership(
   initialMembers: readonly BootstrapMember[] | null,
-  addressBook: Pick<AddressBook, 'members' | 'isRemoved' | 'commandVersion'>,
+  addressBook: AddressBook,
   peer: NodeIdentity,
 ): PeerRefusal | null {
   const { nodeId } = peer

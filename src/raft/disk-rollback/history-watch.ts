@@ -1,16 +1,20 @@
 // Nodes exchange progress reports and remember each other's. This detects a node whose disk was rolled back before it
 // votes or acknowledges anything.
-import type { EntryId, Message, NodeId, RaftNode, Term } from '../core/index.js'
+import type { StateCopy } from '../channel/messages.js'
+import type { EntryId, Index, Message, NodeId, RaftNode, Term } from '../core/index.js'
 import type { RaftMetrics } from '../metrics.js'
-import type { Clock, Log, StateMachine, Transport } from '../ports.js'
+import type { Clock, Log, Transport } from '../ports.js'
 import { type Finding, type Forgotten, judge } from './check-report.js'
 import { Confirmation } from './confirmation.js'
 import type { HistoryConflict } from './conflict.js'
 import { decodeReport, encodeReport, type HistoryReport, isReport, NO_ENTRY } from './report.js'
+import { ReportQueue } from './report-queue.js'
 
 export type HistoryWatchDependencies = {
   readonly core: RaftNode
-  readonly stateMachine: StateMachine
+  readonly state: () => StateCopy
+  /** Asks the main thread for the history hash at an index that is applied. A rejection is fatal to the node. */
+  readonly historyAt: (index: Index) => Promise<Uint8Array | null>
   readonly transport: Transport
   readonly clock: Clock
   readonly log: Log
@@ -53,6 +57,7 @@ export class HistoryWatch {
   readonly #peers = new Map<NodeId, Peer>()
   readonly #conflicts = new Map<NodeId, HistoryConflict['type']>()
   readonly #confirmation: Confirmation
+  readonly #reports: ReportQueue
   #reportedMs = Number.NEGATIVE_INFINITY
   /** Why this node has stopped taking part. */
   #stopReason: HistoryConflict['type'] | null = null
@@ -60,7 +65,14 @@ export class HistoryWatch {
 
   constructor(dependencies: HistoryWatchDependencies) {
     this.#dependencies = dependencies
-    this.#confirmation = new Confirmation(dependencies.stateMachine)
+    const { state } = dependencies
+    const withHistoryAt = this.#withHistoryAt
+    this.#confirmation = new Confirmation({ state, withHistoryAt })
+    this.#reports = new ReportQueue({
+      appliedIndex: () => state().applied.index,
+      withHistoryAt,
+      onReport: (from, report, ours) => this.#onReport(from, report, ours),
+    })
   }
 
   close(): void {
@@ -69,6 +81,20 @@ export class HistoryWatch {
 
   get knownConflicts(): SeenConflicts {
     return this.#conflicts
+  }
+
+  /** A majority is known to have the same history as this node up to this index. */
+  get confirmedIndex(): Index {
+    return this.#confirmation.confirmedIndex
+  }
+
+  /** The highest index that the peer has reported as applied. */
+  appliedBy(nodeId: NodeId): Index {
+    return this.#peers.get(nodeId)?.applied.index ?? 0
+  }
+
+  requestReports(): void {
+    for (const [nodeId, peer] of this.#peers) if (peer.connected) this.#requestReport(nodeId, peer)
   }
 
   /** A command threw here, and no majority is known yet to have the same history. */
@@ -86,7 +112,10 @@ export class HistoryWatch {
     peer.connected = state === 'connected'
     // The report goes first on a new link.
     if (peer.connected) this.#send(nodeId, peer)
-    else peer.hasReported = false
+    else {
+      peer.hasReported = false
+      this.#reports.discard(nodeId)
+    }
   }
 
   /** Called on every tick. Sends a report to all connected peers once a second. */
@@ -123,7 +152,8 @@ export class HistoryWatch {
     const report = decodeReport(frame)
     if (report === null)
       this.#dependencies.log.warn({ from }, 'unreadable history report from a peer')
-    else this.#onReport(from, report)
+    else if (report.forgot) this.#logRolledBackPeer(from)
+    else this.#reports.add(from, report)
     return true
   }
 
@@ -138,19 +168,32 @@ export class HistoryWatch {
     this.#stop({ type: 'forgot', forgot, lastIndex, term })
   }
 
-  #onReport(from: NodeId, report: HistoryReport): void {
-    if (report.forgot) {
-      this.#logRolledBackPeer(from)
+  /** Calls back at once unless the main thread must be asked. */
+  readonly #withHistoryAt = (index: Index, use: (hash: Uint8Array | null) => void): void => {
+    const { state, historyAt, guard } = this.#dependencies
+    const { applied, history } = state()
+    if (index >= applied.index) {
+      use(index === applied.index ? history : null)
       return
     }
+    historyAt(index).then(
+      hash => guard(() => use(hash)),
+      error =>
+        guard(() => {
+          throw error
+        }),
+    )
+  }
+
+  #onReport(from: NodeId, report: HistoryReport, ours: Uint8Array | null): void {
     const peer = this.#peer(from)
-    const finding = this.#checkReport(from, report)
+    const finding = this.#checkReport(from, report, ours)
     // An object means that the peer remembers progress of ours that we no longer have.
     if (typeof finding === 'object') {
       this.onProgressLost(finding.forgot)
       return
     }
-    this.#confirmation.onReport(from, report)
+    this.#confirmation.onReport(from, report, ours)
     if (this.isInDoubt) this.#reviewConfirmation()
     peer.hasReported = true
     peer.term = Math.max(peer.term, report.term)
@@ -181,8 +224,7 @@ export class HistoryWatch {
   /** Requests wait while there is doubt, so the reports that come once a second are too slow. */
   #seekConfirmation(): void {
     this.#reviewConfirmation()
-    if (!this.isInDoubt) return
-    for (const [nodeId, peer] of this.#peers) if (peer.connected) this.#requestReport(nodeId, peer)
+    if (this.isInDoubt) this.requestReports()
   }
 
   #reviewConfirmation(): void {
@@ -190,16 +232,16 @@ export class HistoryWatch {
     this.#confirmation.review(nodeId, membership)
   }
 
-  #checkReport(from: NodeId, report: HistoryReport): Finding {
-    const { core, stateMachine, commitHeardFrom } = this.#dependencies
+  #checkReport(from: NodeId, report: HistoryReport, ours: Uint8Array | null): Finding {
+    const { core, state, commitHeardFrom } = this.#dependencies
     const { term, lastIndex } = core.status()
     return judge(report, {
       term,
       lastIndex,
-      applied: stateMachine.applied.index,
+      applied: state().applied.index,
       leaderCommit: commitHeardFrom(from, report.term),
       holds: entry => core.holds(entry),
-      historyAt: index => stateMachine.historyAt(index),
+      historyAt: () => ours,
     })
   }
 
@@ -233,7 +275,7 @@ export class HistoryWatch {
 
   /** Stops this node because its history conflicts with that of a leader backed by a majority. */
   #yieldToLeader(leaderId: NodeId): void {
-    const { applied, failedIndex = 0 } = this.#dependencies.stateMachine
+    const { applied, failedIndex } = this.#dependencies.state()
     const failed = this.isInDoubt ? { failedIndex } : {}
     this.#stop({ type: 'another-history', applied: applied.index, leaderId, ...failed })
   }
@@ -275,15 +317,14 @@ export class HistoryWatch {
 
   #send(to: NodeId, peer: Peer, asksForReport = false): void {
     if (this.#closed) return
-    const { core, stateMachine, transport } = this.#dependencies
-    const { index, term } = stateMachine.applied
-    const history = stateMachine.historyAt(index)
+    const { core, state, transport } = this.#dependencies
+    const { applied, history } = state()
     if (history === null) return
     const { lastIndex, progress } = core.status()
     const match = progress.find(({ nodeId }) => nodeId === to)?.match ?? 0
     const report: HistoryReport = {
       term: core.durableTerm,
-      applied: { index, term },
+      applied: { index: applied.index, term: applied.term },
       history,
       leads: this.#leads && this.#stopReason === null,
       lastIndex,

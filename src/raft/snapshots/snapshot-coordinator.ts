@@ -13,7 +13,7 @@ import type {
 } from '../core/index.js'
 import type { LogWriter } from '../log-writer.js'
 import type { RaftMetrics } from '../metrics.js'
-import type { Clock, Log, StateMachine } from '../ports.js'
+import type { Clock, Log } from '../ports.js'
 import { CatchUpTracker, type LogHold } from './catch-up-tracker.js'
 import { NON_VOTER_LOG_SHARE } from './limits.js'
 import { SnapshotInstaller } from './snapshot-installer.js'
@@ -28,7 +28,6 @@ export type SnapshotCoordinatorOptions = {
 
 export type SnapshotCoordinatorDependencies = SnapshotPorts & {
   readonly core: RaftNode
-  readonly stateMachine: StateMachine
   readonly logWriter: LogWriter
   readonly clock: Clock
   readonly log: Log
@@ -37,7 +36,7 @@ export type SnapshotCoordinatorDependencies = SnapshotPorts & {
   readonly guard: <T>(work: () => T) => T | undefined
   /** Schedules a turn of the core loop. */
   readonly schedule: () => void
-  /** Whether the apply loop is idle. */
+  /** Whether the main thread has applied all committed entries. */
   readonly isIdle: () => boolean
   readonly onInstalled: (write: Write, mark: SnapshotMark) => void
   /** Called when a peer offers this node a snapshot. */
@@ -54,13 +53,13 @@ export class SnapshotCoordinator {
   readonly #catchingUp: CatchUpTracker
 
   constructor(options: SnapshotCoordinatorOptions, dependencies: SnapshotCoordinatorDependencies) {
-    const { core, stateMachine } = dependencies
+    const { core } = dependencies
     this.#options = options
     this.#dependencies = dependencies
     this.#catchingUp = new CatchUpTracker(dependencies.clock, this.#isNonVoter)
     this.#installs = new SnapshotInstaller({
       ...dependencies,
-      applied: () => stateMachine.applied.index,
+      applied: () => core.status().applied,
       onInstalled: (write, mark) => this.#installed(write, mark),
     })
     this.#traffic = new SnapshotTraffic({

@@ -13,7 +13,7 @@ export type SnapshotInstallerDependencies = {
   readonly guard: <T>(work: () => T) => T | undefined
   /** Asks the driver to process the core's pending output. */
   readonly schedule: () => void
-  /** Whether the apply loop is idle. */
+  /** Whether the main thread has applied all committed entries. */
   readonly isIdle: () => boolean
   readonly applied: () => Index
   readonly onInstalled: (write: Write, mark: SnapshotMark) => void

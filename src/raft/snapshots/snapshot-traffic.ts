@@ -1,7 +1,8 @@
 // Manages snapshot transfers. While a snapshot is being sent, the log is not compacted past its index.
+import type { StateSnapshots } from '../channel/remote-snapshots.js'
 import { type Index, memberIds, type NodeId, type SnapshotMessage } from '../core/index.js'
 import type { RaftMetrics } from '../metrics.js'
-import type { Log, PeerStream, SnapshotSource, SnapshotStore, SnapshotStreams } from '../ports.js'
+import type { Log, PeerStream, SnapshotSource, SnapshotStreams } from '../ports.js'
 import type { LogHold } from './catch-up-tracker.js'
 import { InterruptedTransfers } from './interrupted-transfers.js'
 import { SENDS_MAX } from './limits.js'
@@ -13,11 +14,8 @@ import {
 import { SnapshotRefused, sendSnapshot } from './send-snapshot.js'
 import { TransferBackoff } from './transfer-backoff.js'
 
-export type SnapshotPorts = {
-  readonly store: SnapshotStore
+export type SnapshotPorts = StateSnapshots & {
   readonly streams: SnapshotStreams
-  /** False if that node's program could not open this one's snapshot. By default all can. */
-  readonly canOpen?: (nodeId: NodeId) => boolean
   /** Whether that node is meant never to vote. Raft cannot tell it from a learner that is about to become a voter. */
   readonly isNonVoter?: (nodeId: NodeId) => boolean
 }
@@ -86,13 +84,13 @@ export class SnapshotTraffic {
     if (this.#isClosed) return
     // Abort any transfer started by an earlier message. The core asks again once it has ended.
     this.stop(to, 'a new snapshot transfer was requested')
-    const { clock, canOpen, onReported } = this.#dependencies
+    const { clock, onReported } = this.#dependencies
     const isTooEarly = this.#retries.isTooEarly(to, clock.monotonicMs())
     const competing = [...this.#sending.keys()].filter(
       nodeId => this.#isNonVoter(nodeId) === this.#isNonVoter(to),
     )
     const isBusy = this.#sending.has(to) || competing.length >= SENDS_MAX
-    if (canOpen?.(to) === false || isTooEarly || isBusy) {
+    if (isTooEarly || isBusy) {
       onReported(to, 'failed')
       return
     }
@@ -145,17 +143,20 @@ export class SnapshotTraffic {
     leastIndex: Index,
     sending: OutgoingTransfer,
   ): Promise<void> {
-    const { clock, log, metrics, onReported } = this.#dependencies
+    const { clock, log, metrics, canOpen, onReported } = this.#dependencies
     const { to } = message
     const startedMs = clock.monotonicMs()
     let result: 'sent' | 'failed' = 'failed'
     try {
-      const { mark, bytes } = await this.#transfer(message, leastIndex, sending)
-      result = 'sent'
-      this.#retries.forget(to)
-      const seconds = (clock.monotonicMs() - startedMs) / 1000
-      metrics.snapshotSentSeconds?.(seconds)
-      log.info({ peer: to, index: mark.index, bytes, seconds }, 'snapshot sent and installed')
+      // `canOpen` reports a refusal itself, once, so it is not logged as a failure at every heartbeat.
+      if ((await canOpen?.(to)) !== false) {
+        const { mark, bytes } = await this.#transfer(message, leastIndex, sending)
+        result = 'sent'
+        this.#retries.forget(to)
+        const seconds = (clock.monotonicMs() - startedMs) / 1000
+        metrics.snapshotSentSeconds?.(seconds)
+        log.info({ peer: to, index: mark.index, bytes, seconds }, 'snapshot sent and installed')
+      }
     } catch (error) {
       metrics.snapshotsFailedTotal?.()
       const reason = sending.stopReason ?? String(error)

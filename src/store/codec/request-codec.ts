@@ -6,6 +6,7 @@ import {
   type IdempotencyKey,
   type Request,
 } from '../../ledger/index.js'
+import { assert } from '../../lib/index.js'
 import { decodeCommand, encodeCommand } from './command-codec.js'
 import { FieldReader } from './field-reader.js'
 import { packWithFormat, unpackWithFormat } from './packed.js'
@@ -52,26 +53,18 @@ function formatOf({ principal, action }: Request): number {
   return principal === null ? REQUEST_FORMAT : PRINCIPAL_FORMAT
 }
 
-/** Requests decoded before they were appended to the log, keyed by buffer identity. */
-const decodedEarly = new WeakMap<Uint8Array, Request>()
-
 /**
- * Checks that `decodeRequest` will accept these bytes, and caches the result for that call.
- * @throws as `decodeRequest`
+ * The version of a request that `encodeRequest` has just validated. It is the first field, and a number below 128 is its
+ * own byte, after the format and the header of the array.
  */
-export function predecodeRequest(bytes: Uint8Array): Request {
-  const request = decodeRequest(bytes)
-  decodedEarly.set(bytes, request)
-  return request
+export function versionOfOwnRequest(bytes: Uint8Array): number {
+  const version = bytes[2] ?? 0
+  assert(version >= 1 && version <= COMMAND_VERSION, 'a request begins with its version')
+  return version
 }
 
 /** @throws a readable error if the bytes are corrupt or a newer version wrote them */
 export function decodeRequest(bytes: Uint8Array): Request {
-  const cached = decodedEarly.get(bytes)
-  if (cached !== undefined) {
-    decodedEarly.delete(bytes)
-    return cached
-  }
   const first = bytes[0]
   const format = first === PRINCIPAL_FORMAT || first === ACTION_FORMAT ? first : REQUEST_FORMAT
   return readRequest(unpackWithFormat(format, bytes, 'A request in the log'))

@@ -85,7 +85,7 @@ t.test('a learner is promoted only once it has caught up', async t => {
       }),
       changeMembership: async change => void changes.push(...change.changes),
       transferLeadership: () => {},
-      probeDisks: () => {},
+      probeDisks: async () => lastIndex,
     },
     addressBook: () => node.store.reads.cluster()?.members ?? null,
     connected: () => members.map(member => ({ ...member, named: true })),

@@ -13,15 +13,20 @@ import {
   type MembersState,
 } from '../../../src/node/cluster/cluster-connection.js'
 import { openLog } from '../../../src/node/open-log-and-state.js'
-import { WsTransport } from '../../../src/raft/index.js'
-import { seededRandom } from '../../support/seeded-random.js'
-import { SimClock } from '../../support/sim-clock.js'
+import { serveRaftHost } from '../../../src/node/raft-thread/raft-host.js'
+import { Channel, type PeerAddress } from '../../../src/raft/index.js'
+import { SimClock, settle } from '../../support/sim-clock.js'
 import { t } from '../../support/tap.js'
 
 const silentLog = { debug() {}, info() {}, warn() {}, error() {} }
 
+type Joining = ClusterConnection & {
+  /** The peers that the Raft thread was last given. */
+  readonly peers: () => readonly PeerAddress[]
+}
+
 /** Node 1 of three configured nodes, before it has connected to any peer. `ClusterConnection` is its means of reaching them. */
-async function joinNode1(t: Test): Promise<ClusterConnection> {
+async function joinNode1(t: Test): Promise<Joining> {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-address-book-'))
   const secretFile = join(directory, 'secret')
   writeFileSync(secretFile, 'a secret for tests only, long enough')
@@ -47,13 +52,19 @@ async function joinNode1(t: Test): Promise<ClusterConnection> {
     await closing.run(silentLog)
     rmSync(directory, { recursive: true, force: true })
   })
-  const nodeLog = await openLog(config, silentLog, closing)
-  const clock = new SimClock().node()
-  return createClusterConnection(config, nodeLog, {
-    clock,
-    random: seededRandom(1),
-    log: silentLog,
+  let peers: readonly PeerAddress[] = []
+  const host: Channel = new Channel(messages => main.receive(messages))
+  const main: Channel = new Channel(messages => {
+    for (const [, name, value] of messages) if (name === 'setPeers') peers = value as PeerAddress[]
+    host.receive(messages)
   })
+  serveRaftHost(host, { log: silentLog, metrics: {}, sharesMainThread: true })
+  const nodeLog = await openLog(config, main, closing)
+  const clock = new SimClock().node()
+  return {
+    ...createClusterConnection(config, nodeLog, { clock, log: silentLog }),
+    peers: () => peers,
+  }
 }
 
 /** A fake replicated state whose address book the test controls. */
@@ -101,35 +112,34 @@ class FakeState implements MembersState {
   }
 }
 
-function transportOf({ transport }: ClusterConnection): WsTransport {
-  if (transport instanceof WsTransport) return transport
-  throw new Error('a node of three has a peer link')
-}
-
-function dialed(joining: ClusterConnection): Record<number, string> {
-  const { links } = transportOf(joining)
-  return Object.fromEntries(links.map(link => [link.nodeId, link.raftAddress]))
+async function dialed(joining: Joining): Promise<Record<number, string>> {
+  await settle()
+  return Object.fromEntries(joining.peers().map(peer => [peer.nodeId, peer.raftAddress]))
 }
 
 t.test('the address book replaces the configured addresses', async t => {
   const joining = await joinNode1(t)
   const listed = { 2: 'listed-2:5001', 3: 'listed-3:5001' }
-  t.strictSame(dialed(joining), listed)
+  t.strictSame(await dialed(joining), listed)
   const book = new FakeState()
   const stop = joining.useState(book)
-  t.strictSame(dialed(joining), listed, 'the cluster is not initialized yet')
+  t.strictSame(await dialed(joining), listed, 'the cluster is not initialized yet')
 
   book.apply({ 1: 'a:1', 2: 'b:1', 3: 'c:1' })
-  t.strictSame(dialed(joining), { 2: 'b:1', 3: 'c:1' }, 'initialized')
+  t.strictSame(await dialed(joining), { 2: 'b:1', 3: 'c:1' }, 'initialized')
   book.apply(null)
-  t.strictSame(dialed(joining), { 2: 'b:1', 3: 'c:1' }, 'unrelated entries change nothing')
+  t.strictSame(await dialed(joining), { 2: 'b:1', 3: 'c:1' }, 'unrelated entries change nothing')
   book.apply({ 1: 'a:1', 2: 'b:2', 3: 'c:1', 4: 'd:1' })
-  t.strictSame(dialed(joining), { 2: 'b:2', 3: 'c:1', 4: 'd:1' }, 'one has moved, one was added')
+  t.strictSame(
+    await dialed(joining),
+    { 2: 'b:2', 3: 'c:1', 4: 'd:1' },
+    'one has moved, one was added',
+  )
 
   stop()
   book.apply({ 2: 'b:3' })
   t.strictSame(
-    dialed(joining),
+    await dialed(joining),
     { 2: 'b:2', 3: 'c:1', 4: 'd:1' },
     'no longer following the address book',
   )
@@ -141,7 +151,7 @@ t.test('a restarted node uses its stored address book at once', async t => {
   book.apply({ 1: 'a:1', 2: 'b:1' })
   joining.useState(book)
   t.strictSame(
-    dialed(joining),
+    await dialed(joining),
     { 2: 'b:1', 3: 'listed-3:5001' },
     'a missing node keeps its configured address',
   )
@@ -154,8 +164,8 @@ t.test('peers are still known after the state has become unreadable', async t =>
   book.apply({ 1: 'a:1', 2: 'b:1', 3: 'c:1' })
   book.isUsable = false
   t.doesNotThrow(() => joining.bootstrap.start(), 'the bootstrap does not need the state')
-  t.doesNotThrow(() => transportOf(joining).announce())
-  t.strictSame(dialed(joining), { 2: 'b:1', 3: 'c:1' })
+  t.doesNotThrow(() => joining.links?.announce())
+  t.strictSame(await dialed(joining), { 2: 'b:1', 3: 'c:1' })
 })
 
 t.test('a removed node is no longer dialed, and a node notices its own removal', async t => {
@@ -165,9 +175,9 @@ t.test('a removed node is no longer dialed, and a node notices its own removal',
   book.apply({ 1: 'a:1', 2: 'b:1', 3: 'c:1' })
   t.equal(joining.removalReason(), null)
   book.apply({ 1: 'a:1', 3: 'c:1' }, [2])
-  t.strictSame(dialed(joining), { 3: 'c:1' }, 'even though it is configured')
+  t.strictSame(await dialed(joining), { 3: 'c:1' }, 'even though it is configured')
   book.apply({ 3: 'c:1', 4: '' }, [1, 2])
-  t.strictSame(dialed(joining), { 3: 'c:1' }, 'a node without an address is not dialed')
+  t.strictSame(await dialed(joining), { 3: 'c:1' }, 'a node without an address is not dialed')
   t.match(joining.removalReason(), /was removed/)
 })
 
@@ -189,24 +199,24 @@ t.test('a node is no longer dialed once its replacement runs at the same address
   // A member has no `dataUuid` until it has connected.
   book.set([old, { ...fresh, dataUuid: null }])
   t.strictSame(
-    dialed(joining),
+    await dialed(joining),
     { 2: 'b:1', 3: 'listed-3:5001', 4: 'b:1' },
     'the replacement has not connected yet',
   )
   book.set([old, fresh])
-  t.strictSame(dialed(joining), { 3: 'listed-3:5001', 4: 'b:1' })
+  t.strictSame(await dialed(joining), { 3: 'listed-3:5001', 4: 'b:1' })
   book.set([
     { nodeId: 2, ...memberAt('b:1') },
     { nodeId: 4, ...memberAt('b:1', { leaving: true }) },
   ])
   t.strictSame(
-    dialed(joining),
+    await dialed(joining),
     { 2: 'b:1', 3: 'listed-3:5001', 4: 'b:1' },
     'the replacement was cancelled',
   )
   book.set([{ nodeId: 2, ...memberAt('listed-1:5001') }])
   t.strictSame(
-    dialed(joining),
+    await dialed(joining),
     { 2: 'listed-2:5001', 3: 'listed-3:5001' },
     'a node never dials its own address',
   )

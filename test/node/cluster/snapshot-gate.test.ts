@@ -42,13 +42,15 @@ t.test('no snapshot is made for an old member, until it is upgraded', async t =>
     canOpen: (nodeId: number) => gate.canOpen(nodeId),
     onReported: (_: number, result: string) => events.push(result),
   } as unknown as SnapshotTrafficDependencies)
-  const offer = (): void => traffic.send({ to: 3 } as SnapshotMessage, 1)
-  offer()
-  offer()
+  const offer = (): Promise<void> => {
+    traffic.send({ to: 3 } as SnapshotMessage, 1)
+    return setImmediate()
+  }
+  await offer()
+  await offer()
   t.same([events, gate.waitingIds(), lines.length], [['failed', 'failed'], [3], 1])
   versions.set(3, { program: '9.0.0', commandVersion: COMMAND_VERSION })
   t.same(gate.waitingIds(), [])
-  offer()
-  await setImmediate()
+  await offer()
   t.equal(events.at(-1), 'taken')
 })

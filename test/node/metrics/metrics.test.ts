@@ -46,6 +46,7 @@ const progressOf = (nodeId: number, overrides: Partial<PeerProgress> = {}): Peer
   writeMs: 0,
   isDiskStuck: false,
   cannotServe: false,
+  isStalled: false,
   next: 101,
   learner: false,
   active: true,

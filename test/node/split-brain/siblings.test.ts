@@ -123,8 +123,8 @@ t.test('a node is at a former address only if it listens there', async t => {
     { nodeId: 2, raftAddress: 'localhost:5002' },
   ]
   const placeOf = async (raftAddress: string, host: string, port: number) => {
-    const transport = { addresses: [{ host, port }], counters: newCounters() }
-    const place = await findOwnPlace(former, { raftAddress, transport })
+    const links = { facts: { addresses: [{ host, port }], counters: newCounters() } }
+    const place = await findOwnPlace(former, { raftAddress, links })
     return place === 'unconfirmed' ? place : place?.nodeId
   }
   t.equal(await placeOf(`127.0.0.1:${port}`, '127.0.0.1', port), 1)

@@ -1,7 +1,6 @@
 // Test nodes that bootstrap ("begin") a cluster without sockets. Handshakes run step by step, and a disk is a field
 // that can be wiped.
 import { ClusterBootstrap } from '../../../src/raft/bootstrap/cluster-bootstrap.js'
-import { createPeerPolicy } from '../../../src/raft/bootstrap/cluster-policy.js'
 import type { NodeId } from '../../../src/raft/core/index.js'
 import type { BootstrapMember } from '../../../src/raft/data-directory/identity.js'
 import {
@@ -13,6 +12,7 @@ import type { NodeIdentity } from '../../../src/raft/ws-transport/identity.js'
 import type { PeerPolicy } from '../../../src/raft/ws-transport/peer-policy.js'
 import { deriveLinkKey } from '../../../src/raft/ws-transport/proof.js'
 import { listedNodesOf } from './beginning-support.js'
+import { policyOf } from './bootstrap-policy.js'
 
 const KEY = deriveLinkKey(Buffer.from('the secret of this cluster'))
 const LOG = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} }
@@ -69,16 +69,7 @@ export class BootstrappingNode {
       saveInitialMembers: record,
       log: LOG,
     })
-    this.policy = createPeerPolicy(
-      { clusterId: 100, program: '1.0.0', commandVersion: 2 },
-      this.clusterBootstrap,
-      {
-        members: () => null,
-        isRemoved: () => false,
-        clusterUuid: () => null,
-        commandVersion: () => 1,
-      },
-    )
+    this.policy = policyOf(this.clusterBootstrap)
     this.clusterBootstrap.start()
   }
   #life: object = {}

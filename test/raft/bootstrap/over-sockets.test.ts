@@ -1,7 +1,7 @@
 // Tests cluster bootstrap ("beginning") over real sockets, with intact and wiped disks.
 import type { Test } from 'tap'
 import { ClusterBootstrap } from '../../../src/raft/bootstrap/cluster-bootstrap.js'
-import { type AddressBook, createPeerPolicy } from '../../../src/raft/bootstrap/cluster-policy.js'
+import type { AddressBook } from '../../../src/raft/bootstrap/cluster-policy.js'
 import type { BootstrapMember } from '../../../src/raft/data-directory/identity.js'
 import { systemClock } from '../../../src/raft/system-clock.js'
 import type { ListedNode } from '../../../src/raft/ws-transport/identity.js'
@@ -16,6 +16,7 @@ import {
   SECRET,
   until,
 } from '../ws-transport/link-support.js'
+import { policyOf } from './bootstrap-policy.js'
 
 /** `dataUuid` identifies the data directory. `recorded` is the list of founding members; null before bootstrap. */
 type Disk = { dataUuid: string; recorded: readonly BootstrapMember[] | null }
@@ -42,16 +43,7 @@ async function start(
     saveInitialMembers: record,
     log,
   })
-  const policy = createPeerPolicy(
-    { clusterId: 100, program: '1.0.0', commandVersion: 2 },
-    beginning,
-    {
-      members,
-      isRemoved: () => false,
-      clusterUuid: () => null,
-      commandVersion: () => 1,
-    },
-  )
+  const policy = policyOf(beginning, members)
   const port = Number(self.raftAddress.split(':')[1])
   const options = { nodeId: self.nodeId, listen: [{ host: HOST, port }], secret: SECRET }
   const transport = new WsTransport(options, {

@@ -1,5 +1,5 @@
 // Checks that the cluster makes progress under conditions that never improve: long, thin and lossy links, slow disks,
-// and a minority of nodes that is dead or has one-way links. It runs the gateway and Raft with the default options.
+// and a minority of nodes that is dead, stalled or has one-way links. It runs the gateway and Raft with the default options.
 import { loadConfig } from '../../../src/config/index.js'
 import { GatewayError } from '../../../src/gateway/index.js'
 import { coreOptions, driverOptions } from '../../../src/node/options.js'
@@ -26,6 +26,7 @@ const FAULTS = [
   'no input',
   'no output',
   'hung disk',
+  'stalled main thread',
   'none',
 ] as const
 
@@ -53,6 +54,7 @@ export class LivenessSimulation {
   constructor(readonly seed: number) {
     this.#cluster = new GatewayCluster({
       seed,
+      hasExactStatus: false,
       nodeIds: seed % 3 === 0 ? [1, 2, 3, 4, 5] : [1, 2, 3],
       core: coreOptions(config, true),
       driver: driverOptions(config),
@@ -168,6 +170,7 @@ export class LivenessSimulation {
       node.disk.hang()
       this.#hungDisks.add(node)
     }
+    if (fault === 'stalled main thread') node.mainThread.stall()
     const isCutAtRandom = (): boolean => fault === 'one-way links' && random() < 0.4
     for (const other of nodes.filter(each => each !== node)) {
       if (fault === 'no input' || isCutAtRandom()) this.#cut(other, node)
@@ -188,7 +191,7 @@ export class LivenessSimulation {
     for (const kind of ['read', 'write'] as const) {
       const repeat = (): void => {
         void this.#request(node, kind)
-        node.process.after(CLIENT_PAUSE_MS * (0.5 + this.#cluster.random()), repeat)
+        node.mainThread.after(CLIENT_PAUSE_MS * (0.5 + this.#cluster.random()), repeat)
       }
       repeat()
     }
@@ -218,7 +221,9 @@ export class LivenessSimulation {
    */
   #checkRequests(recoveredMs: number): void {
     const { nodes, network } = this.#cluster
-    const working = nodes.filter(node => node.alive && !this.#hungDisks.has(node))
+    const working = nodes.filter(
+      node => node.alive && !this.#hungDisks.has(node) && !node.mainThread.isStalled,
+    )
     const leader = working.find(node => node.driver.roleStatus().role === 'leader')
     const serving = working.filter(
       node => node === leader || network.connects(node.nodeId, leader?.nodeId ?? 0),

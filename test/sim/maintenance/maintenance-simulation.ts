@@ -57,6 +57,7 @@ export class MaintenanceSimulation {
     const nodeIds = [1, 2, 3, 4, 5].slice(0, [5, 3, 3, 4, 3][seed % 5])
     this.#cluster = new GatewayCluster({
       seed,
+      hasExactStatus: false,
       nodeIds,
       spareIds: [9],
       core: coreOptions(config, true),

@@ -60,6 +60,7 @@ export class RestoreSimulation {
     const compacts = seed % 3 === 0
     this.cluster = new GatewayCluster({
       seed,
+      hasExactStatus: false,
       nodeIds: seed % 5 === 0 ? [1, 2, 3, 4, 5] : [1, 2, 3],
       snapshots: compacts,
       driver: compacts ? { compactEntries: 20, tailEntries: 5 } : {},

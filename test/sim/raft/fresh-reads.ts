@@ -23,7 +23,7 @@ export class FreshReads {
   }
 
   async read(node: ClusterNode): Promise<void> {
-    const { driver: raft, process: clock, state, nodeId } = node
+    const { driver: raft, mainThread: clock, state, nodeId } = node
     const freshnessMs = pick(this.cluster.random, LIMITS_MS)
     const oldestMs = this.cluster.clock.nowMs - freshnessMs
     const indexMin = this.#acknowledged.findLast(({ atMs }) => atMs < oldestMs)?.index ?? 0

@@ -65,6 +65,8 @@ export class NonVoters {
       .slice(0, Math.floor(voters.length / 2) + 1)
       .map(nodeId => cluster.node(nodeId))
     const rest = cluster.nodes.filter(node => !quorum.includes(node))
+    // A read may outlast its deadline by one tick of the main thread, and rightly succeeds once the network has healed.
+    let isPartitioned = true
     for (const node of rest) {
       for (const { nodeId } of quorum) {
         cluster.network.cut(node.nodeId, nodeId)
@@ -72,7 +74,10 @@ export class NonVoters {
       }
       node.propose('without a quorum')
       node.readIndex(PARTITION_MS).then(
-        () => this.#findings.report(`node ${node.nodeId} reads without a quorum of voters`),
+        () => {
+          if (isPartitioned)
+            this.#findings.report(`node ${node.nodeId} reads without a quorum of voters`)
+        },
         () => {},
       )
     }
@@ -82,6 +87,7 @@ export class NonVoters {
       else this.#findings.report(`node ${node.nodeId} leads without a quorum of voters`)
     }
     await cluster.waitUntilApplied('without the non-voters', quorum)
+    isPartitioned = false
     cluster.network.heal()
     await cluster.waitUntilApplied('without the non-voters')
   }

@@ -1,6 +1,6 @@
 // Raft and its driver with a trivial state machine, under crashes, pauses, suspends, partitions, leadership transfers,
-// slow applying and late ReadIndex replies. No acknowledged write may be lost, and no read may be older than it claims.
-// Without the ledger, a seed takes a fraction of a second.
+// stalled main threads, delayed channels, slow applying and late ReadIndex replies. No acknowledged write may be lost,
+// and no read may be older than it claims. Without the ledger, a seed takes a fraction of a second.
 
 import type { AppliedCommand } from '../../support/memory-state-machine.js'
 import { type ClusterNode, RaftCluster } from '../../support/raft-cluster.js'
@@ -16,6 +16,7 @@ const READ_TIMEOUT_MS = 3_000
 /** Longer than the batcher waits before a retry, and than the core waits before it gives a read up. */
 const REPLY_DELAY_MS_MAX = 1_500
 const APPLY_DELAY_MS_MAX = 300
+const CHANNEL_DELAY_MS_MAX = 200
 
 export class RaftSimulation {
   readonly cluster: RaftCluster
@@ -26,7 +27,7 @@ export class RaftSimulation {
   #proposed = 0
   /** Every command that any node has applied, in log order. A client may have been told of each. */
   readonly #acknowledged: AppliedCommand[] = []
-  readonly #faulty = new Map<ClusterNode, 'dead' | 'paused'>()
+  readonly #faulty = new Map<ClusterNode, 'dead' | 'paused' | 'stalled'>()
   /** Half of the runs with five nodes promote and demote them. */
   readonly #nonVoters: NonVoters | null
   readonly #freshReads: FreshReads
@@ -36,9 +37,16 @@ export class RaftSimulation {
   constructor(readonly seed: number) {
     this.cluster = new RaftCluster({
       seed,
+      hasExactStatus: false,
       nodeIds: seed % 3 === 0 ? [1, 2, 3, 4, 5] : [1, 2, 3],
       diskMs: 1 + (seed % 4) * 3,
-      driver: { compactEntries: 30, tailEntries: 5, applyEntriesMax: 8 },
+      driver: {
+        compactEntries: 30,
+        tailEntries: 5,
+        applyEntriesMax: 8,
+        mainStallMs: 450,
+        ...(seed % 5 === 0 && { unappliedBytesMax: 400 }),
+      },
       network: { delayMaxMs: 8, dropRate: 0.03, duplicateRate: 0.03, ordered: seed % 2 === 0 },
     })
     const findings = new Findings(finding => this.#findings.push(finding))
@@ -123,6 +131,16 @@ export class RaftSimulation {
       return 'revival'
     }
     if (this.#nonVoters !== null && random() < 0.4) return this.#nonVoters.toggle(node)
+    if (random() < 0.15) {
+      node.mainThread.stall()
+      this.#faulty.set(node, 'stalled')
+      return 'stall'
+    }
+    if (random() < 0.1) {
+      const delayMsMax = random() * CHANNEL_DELAY_MS_MAX
+      node.channel.delayMs = () => random() * delayMsMax
+      return 'slow channel'
+    }
     const mayFailAnother = this.#faulty.size < (nodes.length - 1) / 2
     const dice = random()
     if (dice < 0.25 && mayFailAnother) {
@@ -166,7 +184,8 @@ export class RaftSimulation {
   /** A leader that was paused may have been replaced without knowing it, so it gets a read as soon as it resumes. */
   async #revive(node: ClusterNode): Promise<void> {
     if (this.#faulty.get(node) === 'dead') await node.start()
-    else node.process.resume()
+    node.process.resume()
+    node.mainThread.resume()
     this.#faulty.delete(node)
     void this.#freshReads.read(node)
     void this.#read(node)
@@ -174,7 +193,9 @@ export class RaftSimulation {
 
   #propose(): void {
     const node = this.#pick()
-    if (node.alive && !this.#faulty.has(node)) node.propose(`command ${++this.#proposed}`)
+    // The Raft thread of a stalled node still accepts the commands that other nodes forward.
+    const isRunning = (this.#faulty.get(node) ?? 'stalled') === 'stalled'
+    if (isRunning) node.propose(`command ${++this.#proposed}`)
   }
 
   /**
@@ -222,6 +243,7 @@ export class RaftSimulation {
     cluster.network.heal()
     cluster.network.options = { ...cluster.network.options, dropRate: 0 }
     for (const node of this.#faulty.keys()) await this.#revive(node)
+    for (const { channel } of cluster.nodes) channel.delayMs = () => 0
     await cluster.clock.run(READ_TIMEOUT_MS + STEP_MS)
     const leader = await cluster.leader()
     leader.propose('the last')

@@ -9,9 +9,10 @@ import type { SimulatedNode } from './sim-node.js'
 import type { World } from './world.js'
 
 /** A node's fault that lasts until it is explicitly ended. */
-type NodeFault = 'dead' | 'paused'
+type NodeFault = 'dead' | 'paused' | 'stalled'
 
 const SLOW_DISK_MS = 80
+const CHANNEL_DELAY_MS_MAX = 100
 const CLOCK_SKEW_MS = 10_000
 const HOUR_MS = 3_600_000
 /** The highest fraction of snapshot frames that is tampered with. */
@@ -69,6 +70,7 @@ export class Faults {
     for (const node of nodes) {
       if (node.alive && this.#brokenDisks.has(node)) this.#stop(node, 'crash')
       node.diskMs = 1
+      if (node.alive) node.channel.delayMs = () => 0
       node.streamFaults.rate = 0
       node.streamFaults.offerRate = 0
       // Usually break open snapshot streams, so that one that lost a frame need not wait for its 30 s timeout. The
@@ -92,7 +94,7 @@ export class Faults {
     this.#world.trace.add(node.nodeId, `fault: ${kind}`)
   }
 
-  /** @returns whether the fault took effect now; false if it was skipped, or only armed as a trap */
+  /** @returns whether the fault took effect now; false if it was skipped, only armed as a trap, or recorded already */
   async #begin(kind: FaultKind, node: SimulatedNode): Promise<boolean> {
     const { network, nodes, random } = this.#world
     const leader = this.#world.leaderNow()
@@ -115,6 +117,20 @@ export class Faults {
         else node.process.suspend()
         this.#faulty.set(node, 'paused')
         return true
+      case 'stall': {
+        // Every other stall hits the leader, if that has no other fault.
+        const isLeadersTurn = this.#countOf(kind) % 2 === 0 && leader !== undefined
+        const stalled = isLeadersTurn && !this.#faulty.has(leader) ? leader : node
+        stalled.mainThread.stall()
+        this.#faulty.set(stalled, 'stalled')
+        this.#record(kind, stalled)
+        return false
+      }
+      case 'slow-channel': {
+        const delayMsMax = random() * CHANNEL_DELAY_MS_MAX
+        node.channel.delayMs = () => random() * delayMsMax
+        return true
+      }
       case 'isolate':
         network.isolate(node.nodeId)
         return true
@@ -214,9 +230,10 @@ export class Faults {
     const { trace, findings } = this.#world
     const fault = this.#faulty.get(node)
     this.#faulty.delete(node)
-    if (fault === 'paused' && node.alive) {
+    if (fault !== 'dead' && node.alive) {
       trace.add(node.nodeId, 'goes on')
       node.process.resume()
+      node.mainThread.resume()
     } else if (!node.alive) {
       await Promise.all(this.#pendingStops)
       this.#pendingStops.clear()

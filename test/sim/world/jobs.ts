@@ -35,7 +35,7 @@ export type ClusterContext = {
 
 /** Call at each start of a node. A crash ends the jobs along with the node's timers. */
 export function startJobs(node: SimulatedNode, context: ClusterContext): void {
-  const { gateway, driver, process: clock, record, store } = node
+  const { gateway, driver, mainThread: clock, record, store } = node
   const { log } = record
   new LeaderJobs(leaderJobsOptions, {
     gateway,
@@ -90,7 +90,7 @@ export function asConnectedNode({
 
 /** Retires the node once its own state, or that of a reachable peer, says it was removed. */
 function watchForRemoval(node: SimulatedNode, { nodes, onRetired }: ClusterContext): void {
-  const { nodeId, gateway, driver, process, world } = node
+  const { nodeId, gateway, driver, mainThread, world } = node
   const isRemoved = () =>
     nodes().some(
       other =>
@@ -100,7 +100,7 @@ function watchForRemoval(node: SimulatedNode, { nodes, onRetired }: ClusterConte
     )
   const poll = (): void => {
     if (!isRemoved()) {
-      process.after(REMOVAL_EVERY_MS, poll)
+      mainThread.after(REMOVAL_EVERY_MS, poll)
       return
     }
     gateway.setAvailability('removed')

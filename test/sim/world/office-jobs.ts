@@ -19,7 +19,7 @@ export const mailSettings: Command<'settings.update'> = {
 export function startOfficeJobs({
   gateway,
   driver,
-  process,
+  mainThread,
   record,
   store,
   world,
@@ -30,7 +30,7 @@ export function startOfficeJobs({
     effectsOff: () => store.reads.cluster()?.effects === 'off',
     entryTimeMs: () => driver.entryTimeMs(),
     onWake: jobWakeups(store, driver),
-    clock: process,
+    clock: mainThread,
     log: record.log,
   }
   const isLeader = () => driver.status().role === 'leader'

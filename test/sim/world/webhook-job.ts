@@ -29,11 +29,11 @@ function webhook(
 
 /** Call at each start of a node. A crash ends the job along with the node's timers. */
 export function startWebhookJob(node: SimulatedNode): void {
-  const { gateway, driver, process, record, store, world } = node
+  const { gateway, driver, mainThread, record, store, world } = node
   const { random } = world
   const post = async () => {
     // A node that dies during this delay never sees the response, so the event is sent again.
-    await new Promise<void>(resolve => process.after(random() * ANSWER_MS_MAX, resolve))
+    await new Promise<void>(resolve => mainThread.after(random() * ANSWER_MS_MAX, resolve))
     return random() < REFUSAL_RATE
       ? { statusCode: 503, error: 'answered with status 503' }
       : { statusCode: 200, error: null }
@@ -54,7 +54,7 @@ export function startWebhookJob(node: SimulatedNode): void {
     openTransport: () => ({ post, close: () => {} }),
     entryTimeMs: () => driver.entryTimeMs(),
     onWake: jobWakeups(store, driver),
-    clock: process,
+    clock: mainThread,
     log: record.log,
     metrics: { ended: () => {} },
   })

@@ -73,7 +73,16 @@ export class World extends SimCluster<SimulatedNode> {
     }
     const dependencies = { observer, findings, trace, onMeddle, jobContext: clusterContext }
     super(
-      { seed, nodeIds, spareIds, nonVoterIds, core, driver, snapshots: true },
+      {
+        seed,
+        nodeIds,
+        spareIds,
+        nonVoterIds,
+        core,
+        driver,
+        snapshots: true,
+        hasExactStatus: false,
+      },
       (world, nodeId) => new SimulatedNode(world, nodeId, dependencies),
     )
     this.streamFaultCounts = meddled
