@@ -10,10 +10,16 @@ const YOUNG_GENERATION_MB = 24
  * Built code runs the entry file directly. Tests run the sources, and a worker does not inherit their TypeScript
  * loader, so a small script registers it first.
  * @param entry the built file's URL: `…/x.js`
+ * @param options.inherits gives the worker this process's environment and Node's options, with any preloads
  */
-export function startWorker(entry: URL, workerData: unknown, limits: ResourceLimits = {}): Worker {
+export function startWorker(
+  entry: URL,
+  workerData: unknown,
+  limits: ResourceLimits = {},
+  { inherits = false }: { readonly inherits?: boolean } = {},
+): Worker {
   const resourceLimits = { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB, ...limits }
-  const settings = { ...NOTHING_INHERITED, workerData, resourceLimits }
+  const settings = { ...(!inherits && NOTHING_INHERITED), workerData, resourceLimits }
   if (!import.meta.url.endsWith('.ts')) return new Worker(entry, settings)
   const code = `import('tsx/esm/api').then(loader => { loader.register(); return import(${JSON.stringify(entry.href)}) })`
   return new Worker(code, { ...settings, eval: true })

@@ -38,6 +38,11 @@ export class LineOutput {
     return this.#droppedCount
   }
 
+  /** Adds the lines that another thread has dropped from the same stream. */
+  countDropped(lineCount: number): void {
+    this.#droppedCount += lineCount
+  }
+
   write(text: string): void {
     const piece = pieceOf(text, 'lines')
     if (this.#waitingBytes < WAITING_BYTES_MAX) this.#add(piece)
