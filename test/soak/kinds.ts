@@ -39,6 +39,7 @@ function testFile(path: string): Pick<Kind, 'args' | 'seedCount' | 'failure'> {
 
 export const kinds: readonly Kind[] = [
   { name: 'kill', weight: 2, ...testFile('system/kill') },
+  { name: 'stall', weight: 2, ...testFile('system/stalls') },
   {
     name: 'walk',
     weight: 3,

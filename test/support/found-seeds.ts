@@ -1,6 +1,6 @@
 // The seeds with which `npm run soak` found a fault. The tests run them beside their fixed ones.
 
-export type SoakKind = 'walk' | 'model' | 'simulator' | 'kill' | 'disk-faults'
+export type SoakKind = 'walk' | 'model' | 'simulator' | 'kill' | 'stall' | 'disk-faults'
 
 /** Add a seed together with the fix, and say in a comment what it found. */
 export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
@@ -29,6 +29,7 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
     645618884,
   ],
   kill: [],
+  stall: [],
   'disk-faults': [
     // A restore that failed while it changed the owner of its files could not be repeated.
     258761693,

@@ -21,10 +21,19 @@ const CLIENTS = 16
 const RECORDING_CLIENTS = 4
 const BETWEEN_KILLS_MS = 5000
 
-export async function allocateUnderKills(
+export function allocateUnderKills(t: Test, cluster: ClusterOfThree, seed: number): Promise<void> {
+  t.comment(`kills ${KILLS}`)
+  return allocateUnderFaults(t, cluster, seed, () =>
+    killAndRestart(cluster.daemons, seededRandom(seed)),
+  )
+}
+
+/** The clients work until `causeFaults` resolves, which must leave all nodes running. */
+export async function allocateUnderFaults(
   t: Test,
   { directory, daemons, urls }: ClusterOfThree,
   seed: number,
+  causeFaults: () => Promise<void>,
 ): Promise<void> {
   const network = await createNetwork(urls[0] as string, '172.20.0.0/16')
   const recordedNetwork = await createNetwork(urls[0] as string, '172.21.0.0/16')
@@ -49,7 +58,7 @@ export async function allocateUnderKills(
   const recording = Array.from({ length: RECORDING_CLIENTS }, (_, client) =>
     recordUntil(stop.signal, { ...recordingTask, client }),
   )
-  await killAndRestart(daemons, seededRandom(seed))
+  await causeFaults()
   stop.abort()
   const reports = await Promise.all(clients)
   const recordingFailures = (await Promise.all(recording)).flat()
@@ -103,7 +112,6 @@ function summary(reports: readonly ClientReport[]): string {
   return [
     `allocations ${times.length}`,
     `retries ${retries}`,
-    `kills ${KILLS}`,
     `longest time without an accepted write ${Math.round(longest)} ms`,
   ].join(', ')
 }
