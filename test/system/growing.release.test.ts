@@ -7,6 +7,7 @@ import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
 import { stateHashes } from './cluster-queries.js'
 import { allocate, call, createNetwork } from './http.js'
+import { hasRaftThread, withThreadFaults } from './thread-faults.js'
 import { until } from './until.js'
 
 type Status = {
@@ -37,7 +38,7 @@ t.test('a standalone node becomes a cluster and is then replaced', async t => {
   const peer = (nodeId: number) => `127.0.0.1:${ports[nodeId + 2]}`
   const daemons = [1, 2, 3].map(nodeId => {
     const api = `127.0.0.1:${ports[nodeId - 1]}`
-    return new Daemon({
+    const daemon = new Daemon({
       url: `http://${api}`,
       logFile: join(directory, `node-${nodeId}.log`),
       environment: { IPAM_SECRET_FILE: secretFile },
@@ -46,6 +47,7 @@ t.test('a standalone node becomes a cluster and is then replaced', async t => {
         ...['--listen', api, '--peer-listen', peer(nodeId), ...(nodeId === 1 ? [] : ['--join'])],
       ],
     })
+    return withThreadFaults(daemon)
   }) as [Daemon, Daemon, Daemon]
   const [first, second, third] = daemons
   // Node 1 before it becomes a cluster: the same data directory, but no peer port and no secret.
@@ -65,10 +67,12 @@ t.test('a standalone node becomes a cluster and is then replaced', async t => {
     (await call(standalone.url, nodesPath, { method: 'POST', body: memberBody(2) })).status,
     404,
   )
+  t.notOk(hasRaftThread(standalone), 'a standalone node has no Raft thread')
   t.equal(await standalone.end('SIGTERM'), 0)
 
   for (const daemon of daemons) daemon.start()
   await first.ready()
+  t.ok(hasRaftThread(first), 'it has one as soon as it can have peers')
   t.match(
     await call(first.url, `/api/v1/allocations/${firstAllocation.id}`),
     { status: 200 },

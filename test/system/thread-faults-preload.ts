@@ -1,6 +1,6 @@
 // A preload for daemons, with which a test blocks the main thread or ends the Raft thread; see thread-faults.ts. The Raft
 // thread inherits the process's preloads, so this runs in both.
-import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { isMainThread } from 'node:worker_threads'
 
 const POLL_MS = 10
@@ -26,4 +26,8 @@ function failIfOrdered(): void {
 
 // Workers get no signals, so the Raft thread has to poll.
 if (isMainThread) process.on('SIGUSR2', blockUntilReleased)
-else setInterval(failIfOrdered, 10 * POLL_MS).unref()
+else {
+  // The daemon's other workers inherit no preloads.
+  writeFileSync(`${prefix}.raft-thread-${process.pid}`, '')
+  setInterval(failIfOrdered, 10 * POLL_MS).unref()
+}

@@ -25,6 +25,11 @@ export function releaseMainThread({ options }: Daemon): void {
   rmSync(`${options.logFile}.blocked`)
 }
 
+/** Whether the running process has started a Raft thread. */
+export function hasRaftThread({ options, pid }: Daemon): boolean {
+  return existsSync(`${options.logFile}.raft-thread-${pid}`)
+}
+
 /** The Raft thread fails once, shortly after this call. */
 export function failRaftThread({ options }: Daemon, how: 'throws' | 'exits'): void {
   // The rename keeps the thread from reading a file that is still empty.
