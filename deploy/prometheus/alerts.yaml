@@ -111,6 +111,14 @@ groups:
         annotations:
           summary: Node {{ $labels.peer }} answers but cannot store entries, so the quorum cannot rely on it
           runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
+      # A stalled node serves no metrics, so IpamNodeDown or IpamNonVoterDown fires too. This rule gives the cause.
+      - alert: IpamNodeStalled
+        expr: raft_peer_stalled{job="ipam"} == 1
+        for: 1m
+        labels: { severity: ticket }
+        annotations:
+          summary: The main thread of node {{ $labels.peer }} is stalled, so it answers no requests
+          runbook: docs/operate/troubleshooting.md#a-node-is-stalled
       # Without a leader no node can serve, which IpamNoLeader reports.
       - alert: IpamNodeNotServing
         expr: ipam_can_serve{job="ipam"} == 0 and on (job) sum by (job) (raft_leader{job="ipam"}) == 1

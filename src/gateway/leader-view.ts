@@ -153,9 +153,10 @@ export class LeaderViewExchange {
       votersOutgoing,
       learners,
       progress: progress.map(peer => {
-        const { state, match, waitMs, isDiskStuck, cannotServe } = peer
+        const { state, match, waitMs, isDiskStuck, cannotServe, isStalled } = peer
         const active = peer.active || peer.nodeId === nodeId
-        return { nodeId: peer.nodeId, state, match, active, waitMs, isDiskStuck, cannotServe }
+        const faults = { isDiskStuck, cannotServe, isStalled }
+        return { nodeId: peer.nodeId, state, match, active, waitMs, ...faults }
       }),
       clocksAheadMs,
     }
@@ -184,8 +185,9 @@ function encodeView({
 }: LeaderView): unknown[] {
   // New facts about a peer go at the end, where earlier releases ignore them.
   const peers = progress.map(
-    ({ nodeId, state, match, active, waitMs, isDiskStuck, cannotServe }) => {
-      return [nodeId, STATES.indexOf(state), match, active, waitMs, isDiskStuck, cannotServe]
+    ({ nodeId, state, match, active, waitMs, isDiskStuck, cannotServe, isStalled }) => {
+      const code = STATES.indexOf(state)
+      return [nodeId, code, match, active, waitMs, isDiskStuck, cannotServe, isStalled]
     },
   )
   return [leaderId, term, lastIndex, voters, votersOutgoing, learners, peers, clocksAheadMs]
@@ -202,7 +204,8 @@ function decodeView(body: unknown): LeaderView | null {
   const progress: LeaderView['progress'][number][] = []
   for (const peer of peers as unknown[]) {
     if (!Array.isArray(peer)) return null
-    const [nodeId, code, match, active, waitMs, isDiskStuck, cannotServe] = peer as unknown[]
+    const [nodeId, code, match, active, waitMs, isDiskStuck, cannotServe, isStalled] =
+      peer as unknown[]
     const state = isCount(code) ? STATES[code] : undefined
     if (!isCount(nodeId) || !isCount(match) || state === undefined) return null
     progress.push({
@@ -213,6 +216,7 @@ function decodeView(body: unknown): LeaderView | null {
       ...(isCount(waitMs) && { waitMs }),
       ...(typeof isDiskStuck === 'boolean' && { isDiskStuck }),
       ...(typeof cannotServe === 'boolean' && { cannotServe }),
+      ...(typeof isStalled === 'boolean' && { isStalled }),
     })
   }
   const clocksAheadMs = typeof ahead === 'number' ? ahead : null

@@ -425,6 +425,21 @@ tests:
               summary: An entry has waited 30s for node 4; check its disk and its link to the leader
               runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
 
+  # Node 2 stays stalled, and node 3 recovers at once.
+  - interval: 1m
+    input_series:
+      - { series: 'raft_peer_stalled{job="ipam", instance="a", peer="2"}', values: "0 1x5" }
+      - { series: 'raft_peer_stalled{job="ipam", instance="a", peer="3"}', values: "0 1 0x4" }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: IpamNodeStalled }
+      - eval_time: 2m
+        alertname: IpamNodeStalled
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: ipam, instance: a, peer: 2 }
+            exp_annotations:
+              summary: The main thread of node 2 is stalled, so it answers no requests
+              runbook: docs/operate/troubleshooting.md#a-node-is-stalled
+
   # Node b cannot serve from the start. After ten minutes the cluster has no leader, so no node can.
   - interval: 1m
     input_series:

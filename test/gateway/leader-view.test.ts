@@ -9,8 +9,9 @@ import { t } from '../support/tap.js'
 
 /** The leader's replication progress for one node. */
 const peer = { nodeId: 1, state: 'replicate', match: 5, active: true }
+const stalledPeer = { ...peer, cannotServe: true, isStalled: true }
 const membership = { voters: [1, 2], votersOutgoing: [], learners: [] }
-const status = { nodeId: 1, term: 3, lastIndex: 5, membership, progress: [peer] }
+const status = { nodeId: 1, term: 3, lastIndex: 5, membership, progress: [stalledPeer] }
 
 function node(role: RoleStatus['role'], sent: Uint8Array[]) {
   const raft = {
@@ -35,7 +36,7 @@ for (const probesDisks of [false, true])
     node('leader', responses).onFrame(2, requests[0] as Uint8Array)
     await settle()
     follower.onFrame(1, responses[0] as Uint8Array)
-    t.match(await view, { leaderId: 1, progress: [peer], clocksAheadMs: 1_500 })
+    t.match(await view, { leaderId: 1, progress: [stalledPeer], clocksAheadMs: 1_500 })
   })
 
 t.test('what an older leader does not measure is unknown, and counts for the node', async t => {

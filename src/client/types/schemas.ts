@@ -2640,6 +2640,7 @@ export type Member = {
   readonly log_wait_ms: number | null
   readonly can_store: boolean | null
   readonly can_serve: boolean | null
+  readonly stalled: boolean | null
 }
 
 export type MemberChange = {

@@ -18,6 +18,8 @@ export type LogProgress = {
   readonly isDiskStuck?: boolean
   /** The node has reported that it cannot serve clients, for example because it applies entries late. */
   readonly cannotServe?: boolean
+  /** The node has reported that its main thread is stalled. It still stores entries and votes. */
+  readonly isStalled?: boolean
 }
 
 /** Whether nothing is known against the node's log. What an older release cannot report counts in its favour. */

@@ -62,6 +62,11 @@ function addProgress(registry: Registry, { raft }: PeerMetricsParts): void {
     peer => (canStore(peer) ? 1 : 0),
   )
   gauge(
+    'raft_peer_stalled',
+    'On the leader: 1 while the peer answers, but reports that its main thread is stalled',
+    ({ active, isStalled }) => (active && isStalled ? 1 : 0),
+  )
+  gauge(
     'raft_peer_active',
     'On the leader: 1 when the peer was heard within an election timeout',
     ({ active }) => (active ? 1 : 0),

@@ -22,7 +22,8 @@ export async function examineCluster(service: Service): Promise<Examination> {
   const { reads } = service.nodeView
   return {
     nodeId: service.cluster.nodeId,
-    raft,
+    // A stalled leader hands over while the question waits, and its successor answers.
+    raft: leader !== null && leader.term > raft.term ? service.raft.status() : raft,
     leader,
     reports,
     cluster: reads.cluster(),

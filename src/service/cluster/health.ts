@@ -18,6 +18,7 @@ import {
   foreignNodeTrouble,
   unconfirmedAddressTrouble,
 } from './foreign-nodes.js'
+import { describeLag } from './lag.js'
 import {
   answersLeader,
   connectedGroupSize,
@@ -28,7 +29,7 @@ import {
 } from './links.js'
 import { nonVoterDelays, nonVoterIdsOf } from './non-voters.js'
 import { secretTrouble } from './secret-change.js'
-import { canServe, describeNotServing } from './serving.js'
+import { canServe, describeNotServing, isStalled, STALL_DESCRIPTION } from './serving.js'
 import { describeUnreachable } from './unreachable.js'
 import { describeTooOld, upgradeTrouble } from './upgrade.js'
 
@@ -69,6 +70,8 @@ export type Health = {
   readonly storing: ReadonlySet<number>
   /** Whether each member can serve clients; null if that is unknown. */
   readonly serving: ReadonlyMap<number, boolean | null>
+  /** Whether each member's main thread is stalled; null if that is unknown. */
+  readonly stalled: ReadonlyMap<number, boolean | null>
   readonly hasMajority: boolean
   readonly links: readonly Link[]
   /** How many more voters may fail, whichever they are, so that a quorum of the rest can still commit a write. */
@@ -77,7 +80,6 @@ export type Health = {
   readonly attention: readonly Attention[]
 }
 
-const LAG_ENTRIES_MAX = 1_000
 /** The two limits for clocks are those of deploy/prometheus/alerts.yaml. */
 const NODE_CLOCK_OFFSET_MAX_MS = 1_000
 const CLUSTER_CLOCK_OFFSET_MAX_MS = 60_000
@@ -150,6 +152,7 @@ export function healthOf(examination: Examination): Health {
     reachable,
     storing,
     serving: new Map(reports.map(report => [report.nodeId, canServe(report, leader)])),
+    stalled: new Map(reports.map(report => [report.nodeId, isStalled(report, leader)])),
     links,
     hasMajority,
     failuresTolerated: hasMajority ? spare : 0,
@@ -220,6 +223,9 @@ function replicationTrouble(
       isNonVoter ? 'non-voter-stuck' : 'stuck',
       'answers, but stores nothing, because its disk hangs. Repair the disk, or replace the node.',
     )
+  const notServing = isNonVoter ? 'non-voter-not-serving' : 'not-serving'
+  // A long stall also makes the node lag, but neither its disk nor its network is then at fault.
+  if (isStalled(report, leader)) return found(notServing, STALL_DESCRIPTION)
   const lag = isReachable && progress !== undefined ? describeLag(leader, progress) : null
   if (lag !== null)
     return found(
@@ -229,24 +235,11 @@ function replicationTrouble(
   const reason = member === undefined ? null : memberChangeBlockedReason(member, members, leader)
   if (reason === null) {
     const failure = describeNotServing(report, leader, member)
-    const code = isNonVoter ? 'non-voter-not-serving' : 'not-serving'
-    return failure === null ? [] : found(code, failure)
+    return failure === null ? [] : found(notServing, failure)
   }
   const nonVoterChange = isNonVoter ? 'finish joining' : 'give up its vote'
   const change = member?.leaving ? 'leave' : member?.nonVoting ? nonVoterChange : 'vote'
   return found('change-held', `cannot ${change} yet: ${reason}`)
-}
-
-/** null unless the member is far behind. A few entries can be enough, because one may have hundreds of kilobytes. */
-function describeLag(
-  { lastIndex }: LeaderView,
-  peer: LeaderView['progress'][number],
-): string | null {
-  const lag = lastIndex - peer.match
-  const behind = `is ${lag} ${lag === 1 ? 'entry' : 'entries'} behind`
-  if (!keepsUp(peer))
-    return `${behind}, and has kept the leader waiting for ${roughDuration(peer.waitMs ?? 0)}`
-  return lag > LAG_ENTRIES_MAX || peer.state === 'snapshot' ? behind : null
 }
 
 /** An option that a member's release lacks is no disagreement. */

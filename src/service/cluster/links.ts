@@ -150,7 +150,7 @@ export function slowLinkTrouble(
     ({ from, to, state }) => from === nodeId && to === leaderId && state === 'up',
   )
   if (!isLate || !canAsk) return null
-  const message = `Node ${nodeId} hears the leader, but the leader's answers arrive late, so this status is incomplete. If that lasts, check the link between nodes ${nodeId} and ${leaderId} for congestion and packet loss.`
+  const message = `Node ${nodeId} hears the leader, but the leader's answers arrive late, so this status is incomplete. If that lasts, check the link between nodes ${nodeId} and ${leaderId} for congestion and packet loss, and the leader's log for "the main thread is stalled".`
   return { code: 'slow-link', nodeId, message }
 }
 

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { useHasPermission } from '../api/session'
 import { useSentences } from '../errors/useSentences'
 import { t } from '../ui/i18n'
-import { isFromNonVoter, type Status } from './status'
+import { attentionReason, type Status } from './status'
 
 export function Attention({ status }: { readonly status: Status }): ReactNode {
   const word = useSentences()
@@ -15,14 +15,15 @@ export function Attention({ status }: { readonly status: Status }): ReactNode {
     'change-held',
     ...(isAdmin ? ['data-unconfirmed', 'effects-off'] : []),
   ]
-  const reason = isFromNonVoter(status) ? 'non-voter' : null
   const items = status.attention.filter(({ code }) => !saidElsewhere.includes(code))
   if (items.length === 0) return null
   return (
     <ul className="attention" aria-label={t('needsAttention')}>
-      {items.map(({ code, node_id: node, message }) => (
-        <li key={message}>{word(`attention.${code}`, { node, reason }, message)}</li>
-      ))}
+      {items.map(item => {
+        const { code, node_id: node, message } = item
+        const reason = attentionReason(status, item)
+        return <li key={message}>{word(`attention.${code}`, { node, reason }, message)}</li>
+      })}
     </ul>
   )
 }

@@ -125,6 +125,13 @@ export const hasTrouble = (
   code: Api.Attention['code'],
 ): boolean => attention.some(item => item.code === code && item.node_id === id)
 
+/** Chooses a variant of the item's text. A stalled node has the code of any node that cannot serve, but another cure. */
+export function attentionReason(status: Status, item: Api.Attention): string | null {
+  const member = status.members.find(({ node_id: id }) => id === item.node_id)
+  if (item.code.endsWith('not-serving') && member?.stalled) return 'stalled'
+  return isFromNonVoter(status) ? 'non-voter' : null
+}
+
 /** Whether the node runs an older version than another member and needs an upgrade. */
 export function isOutdated({ program }: Member, { members }: Status): boolean {
   const compare = new Intl.Collator('en', { numeric: true }).compare

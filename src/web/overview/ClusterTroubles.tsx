@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
-import { isFromNonVoter, type Status } from '../cluster/status'
+import { attentionReason, type Status } from '../cluster/status'
 import { useWaitText } from '../cluster/useWaitText'
 import { useSentences } from '../errors/useSentences'
 import { t } from '../ui/i18n'
@@ -10,7 +10,6 @@ import { Link } from '../ui/Link'
 export function ClusterTroubles({ status }: { readonly status: Status }): ReactNode {
   const word = useSentences()
   const waitText = useWaitText(status)
-  const reason = isFromNonVoter(status) ? 'non-voter' : null
   const memberOf = ({ code, node_id: id }: Api.Attention) =>
     // These two name a node of another cluster.
     code === 'two-clusters' || code === 'former-member'
@@ -23,6 +22,7 @@ export function ClusterTroubles({ status }: { readonly status: Status }): ReactN
         {status.attention.map(item => {
           const { code, node_id: node, message } = item
           const member = memberOf(item)
+          const reason = attentionReason(status, item)
           return (
             <li key={`${code} ${node} ${message}`}>
               <Link to={member ? `cluster/${member.node_id}` : 'cluster'}>

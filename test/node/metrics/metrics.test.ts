@@ -73,8 +73,8 @@ async function scrape(registry: ReturnType<typeof createRegistry>): Promise<Map<
 t.test('a leader has series for each peer; those of a removed peer disappear', async t => {
   let progress: readonly PeerProgress[] = [
     progressOf(1, { match: 100 }),
-    progressOf(2, { inflightMessages: 3, inflightBytes: 4_096, waitMs: 2_500 }),
-    progressOf(3, { state: 'snapshot', active: false, match: 0 }),
+    progressOf(2, { inflightMessages: 3, inflightBytes: 4_096, waitMs: 2_500, isStalled: true }),
+    progressOf(3, { state: 'snapshot', active: false, match: 0, isStalled: true }),
   ]
   let traffic = [trafficOf(2, 8_000), trafficOf(3, null)]
   let sending = [{ nodeId: 3, bytes: 10, bytesTotal: 40 }]
@@ -96,6 +96,8 @@ t.test('a leader has series for each peer; those of a removed peer disappear', a
     'raft_peer_log_wait_seconds{peer="2"}': 2.5,
     'raft_peer_can_store{peer="2"}': 1,
     'raft_peer_can_store{peer="3"}': 0,
+    'raft_peer_stalled{peer="2"}': 1,
+    'raft_peer_stalled{peer="3"}': 0,
     'raft_peer_inflight_messages{peer="2"}': 3,
     'raft_peer_inflight_bytes{peer="2"}': 4_096,
     'peer_frames_sent_total{peer="2"}': 7,

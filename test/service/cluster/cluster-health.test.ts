@@ -127,6 +127,27 @@ t.test('each trouble is named once, with its node and its cure', async t => {
   }
 })
 
+t.test('a node whose main thread is stalled is named, and is not blamed for its lag', async t => {
+  const notice = { cannotServe: true, isStalled: true }
+  const stalled = { report: { facts: undefined }, progress: notice }
+  const named = /^not-serving Node 2 .*main thread is stalled.*this process stalled/
+  const cluster = { members: [{ nodeId: 2, nonVoting: true }] as never }
+  const rows: readonly (readonly [Day, boolean | null, ...RegExp[]])[] = [
+    [stalled, true, named],
+    [{ ...stalled, progress: { ...notice, match: 100, waitMs: 20_000 } }, true, named],
+    [{ ...stalled, voters: [1], learners: [2], cluster }, true, /^non-voter-not-serving .*stalled/],
+    [{ ...stalled, dead: [2] }, null, /^unreachable/],
+    [{ progress: notice, report: { facts: { ...facts, canServe: true } } }, false],
+    [{ report: { facts: undefined } }, null],
+  ]
+  for (const [day, isStalled, ...expected] of rows) {
+    const judged = health(day)
+    const found = judged.attention.map(({ code, message }) => `${code} ${message}`)
+    t.same([judged.stalled.get(2), found.length], [isStalled, expected.length], JSON.stringify(day))
+    t.match(found, expected)
+  }
+})
+
 t.test('a follower that was last heard at its ping is asked; one long silent is not', async t => {
   const silentMs = new Map([
     [2, 4_900],

@@ -239,6 +239,7 @@ function isUnhealthy(member: Api.Member): boolean {
     isSilent(member) ||
     isBehind(member) ||
     isNotServing(member) ||
+    member.stalled === true ||
     held != null ||
     conflict != null ||
     isDiskSlow === true
@@ -252,6 +253,7 @@ function stateOf(member: Api.Member): string | null {
   const state = leaving ? 'leaving' : replaces !== null ? `replaces ${replaces}` : demotion
   if (state === null && conflict != null) return conflictLabels[conflict]
   if (state === null && isSilent(member)) return 'silent'
+  if (state === null && held == null && member.stalled) return 'stalled'
   if (state === null && held == null && isBehind(member)) return 'not keeping up'
   if (state === null && held == null && isNotServing(member)) return 'not serving'
   if (state === null && held == null && member.disk_slow) return 'slow disk'

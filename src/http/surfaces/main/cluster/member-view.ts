@@ -47,6 +47,7 @@ function nodeInfoOf({ app, raft, leader, health, reports }: Cluster, report: Mem
     isReachable: health.reachable.has(nodeId),
     canStore: leader === null ? null : health.storing.has(nodeId),
     canServe: health.serving.get(nodeId) ?? null,
+    isStalled: health.stalled.get(nodeId) ?? null,
     connectionError: connectionErrorOf(nodeId, reports, leader?.leaderId),
     linkToLeader: health.links.find(({ from, to }) => from === nodeId && to === raft.leaderId),
     apiUrl: apiUrlOf(app, nodeId),
@@ -250,6 +251,14 @@ const Member = view<NodeInfo>('Member', {
         'Whether it can answer requests in time, which requires that it applies entries within 10 seconds; null if unknown.',
     }),
     ({ canServe }) => canServe,
+  ],
+  stalled: [
+    Type.Boolean({
+      nullable: true,
+      description:
+        'Whether its main thread has been blocked for 3 seconds or more, so that it answers no requests; null if unknown.',
+    }),
+    ({ isStalled }) => isStalled,
   ],
 })
 
