@@ -15,6 +15,8 @@ type PendingRequest = Deferred<LeaderView> & {
   readonly deadlineMs: number
   readonly probesDisks: boolean
   resendAtMs: number
+  /** The node that was asked last; 0 if none yet. */
+  askedId: NodeId
 }
 
 /** Frame types. */
@@ -61,6 +63,7 @@ export class LeaderViewExchange {
       deadlineMs: nowMs + timeoutMs,
       probesDisks,
       resendAtMs: 0,
+      askedId: 0,
     }
     const id = this.#nextId++
     this.#requests.set(id, request)
@@ -94,14 +97,16 @@ export class LeaderViewExchange {
     return this.#requests.size > 0
   }
 
-  /** Call while `isWaiting`. Expires or resends the pending requests. */
+  /** Call while `isWaiting`. Expires or resends the pending requests. A new leader is asked at once. */
   sweep(nowMs: number): void {
+    const { leaderId } = this.#dependencies.raft.roleStatus()
     for (const [id, request] of this.#requests) {
       if (nowMs >= request.deadlineMs) {
         this.#requests.delete(id)
         const message = 'no leader answered before the deadline'
         request.reject(new GatewayError('no-leader', 'known', message))
-      } else if (nowMs >= request.resendAtMs) this.#send(id, request)
+      } else if (nowMs >= request.resendAtMs || leaderId !== request.askedId)
+        this.#send(id, request)
     }
   }
 
@@ -116,6 +121,7 @@ export class LeaderViewExchange {
     const { leaderId } = raft.roleStatus()
     if (leaderId === 0) return
     request.resendAtMs = clock.monotonicMs() + this.#options.resendMs
+    request.askedId = leaderId
     // A leader asks itself in the same way.
     raft.sendApplication(
       leaderId,

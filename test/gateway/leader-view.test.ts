@@ -13,9 +13,9 @@ const stalledPeer = { ...peer, cannotServe: true, isStalled: true }
 const membership = { voters: [1, 2], votersOutgoing: [], learners: [] }
 const status = { nodeId: 1, term: 3, lastIndex: 5, membership, progress: [stalledPeer] }
 
-function node(role: RoleStatus['role'], sent: Uint8Array[]) {
+function node(role: RoleStatus['role'], sent: Uint8Array[], known = { leaderId: 1 }) {
   const raft = {
-    roleStatus: () => ({ role, term: 3, leaderId: 1 }),
+    roleStatus: () => ({ role, term: 3, ...known }),
     status: () => ({ ...status, role, clocksAheadMs: 1_500 }) as unknown as RaftStatus,
     probeDisks: async () => status.lastIndex,
     sendApplication: (_to: number, frame: Uint8Array) => sent.push(frame),
@@ -51,4 +51,19 @@ t.test('what an older leader does not measure is unknown, and counts for the nod
   t.equal(clocksAheadMs, null, 'a leader of 1.6.0 answers a probe with seven fields')
   t.strictSame(progress, [{ ...peer, nodeId: 2 }])
   t.ok(canStore(progress[0]))
+})
+
+t.test('a new leader is asked without waiting for the time to resend', async t => {
+  const requests: Uint8Array[] = []
+  const known = { leaderId: 1 }
+  const follower = node('follower', requests, known)
+  const view = follower.ask(1_000)
+  follower.sweep(0)
+  t.equal(requests.length, 1)
+  known.leaderId = 3
+  follower.sweep(0)
+  follower.sweep(0)
+  t.equal(requests.length, 2)
+  follower.close()
+  await t.rejects(view, { code: 'stopping' })
 })
