@@ -21,6 +21,7 @@ const SITUATIONS = [
   'change address',
   'NAT without hairpinning',
   'partition',
+  'stalled main thread',
   'yields to a working cluster',
   'yields as a founder',
   'yields to a sibling',

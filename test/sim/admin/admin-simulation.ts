@@ -31,6 +31,7 @@ export class AdminSimulation {
     const commands = new Commands(world)
     const hasFounders = FOUNDER_SEEDS.includes(this.seed % 20)
     const mishaps = new Mishaps(world, commands, hasFounders)
+    world.hasStalls = this.seed % 3 === 1
     this.#createMachines()
     commands.start(world.machines)
     await world.run(5)

@@ -1,5 +1,5 @@
 // One process. It passes events to the production transition function, and carries out the effects in the world.
-import type { NodeIdentity } from '../../../src/raft/index.js'
+import type { NodeIdentity, PeerAddress } from '../../../src/raft/index.js'
 import type { PeerRefusal } from '../../../src/raft/ws-transport/peer-policy.js'
 import { foreignNodeTrouble } from '../../../src/service/cluster/foreign-nodes.js'
 import {
@@ -21,12 +21,21 @@ import {
 } from '../../../src/split-brain/index.js'
 import { type ClusterState, type Disk, type Entry, lastEntry } from './disk.js'
 import { Links } from './links.js'
+import { MainThread } from './main-thread.js'
 import type { Machine, World } from './world.js'
+
+/** What the Raft thread needs for handshakes, and has only as a copy. */
+export type Admission = {
+  readonly self: NodeIdentity
+  readonly cluster: ClusterState
+  readonly peerAddresses: readonly PeerAddress[]
+}
 
 export class Daemon {
   readonly runId: string
   readonly startedMs: number
   readonly links: Links
+  readonly mainThread = new MainThread(this)
   /** The last entry that each peer has reported to this process. */
   readonly remembered = new Map<number, Entry>()
   disk: Disk
@@ -54,7 +63,7 @@ export class Daemon {
     machine.disk = this.disk
     this.links = new Links(this)
     this.#guard = initialState({ self, hasPeerPort: true, identity, copyRefusal })
-    this.#pending.push(() => this.#dispatch({ type: 'start' }))
+    this.#pending.push(() => this.#tell({ type: 'start' }))
   }
 
   get nodeId(): number {
@@ -105,8 +114,10 @@ export class Daemon {
   }
 
   async step(): Promise<void> {
-    const tickMs = nextTickMs(this.#guard)
-    if (tickMs !== null && tickMs <= this.world.nowMs) this.#dispatch({ type: 'tick' })
+    this.mainThread.step(() => {
+      const tickMs = nextTickMs(this.#guard)
+      if (tickMs !== null && tickMs <= this.world.nowMs) this.#dispatch({ type: 'tick' })
+    })
     await this.links.dialMembers()
     while (this.isAlive && this.#pending.length > 0) this.#pending.shift()?.()
   }
@@ -119,7 +130,7 @@ export class Daemon {
     this.leader = leader
     this.hasHadLeader ||= leader !== null
     this.servesSinceMs = leader === null ? Number.POSITIVE_INFINITY : this.world.nowMs
-    this.#dispatch({ type: 'leader', hasLeader: leader !== null })
+    this.#tell({ type: 'leader', hasLeader: leader !== null })
   }
 
   diverge(why: string): void {
@@ -131,6 +142,7 @@ export class Daemon {
   }
 
   admitWrite(): boolean {
+    if (this.mainThread.isStalled) return false
     this.#dispatch({ type: 'client-write' })
     return isServing(this.#guard)
   }
@@ -149,6 +161,16 @@ export class Daemon {
 
   /** What this process says in a handshake. */
   describe(): NodeIdentity {
+    return this.mainThread.staleAdmission?.self ?? this.#currentIdentity()
+  }
+
+  /** What the main thread would send to the Raft thread now. */
+  currentAdmission(): Admission {
+    const { cluster, links } = this
+    return { self: this.#currentIdentity(), cluster, peerAddresses: links.addresses() }
+  }
+
+  #currentIdentity(): NodeIdentity {
     const { nodeId, dataUuid, bootstrap } = this.disk.identity
     return {
       clusterId: 1,
@@ -168,19 +190,27 @@ export class Daemon {
   }
 
   onAccepted(peer: NodeIdentity): void {
-    this.#dispatch({ type: 'member-report', peer })
+    this.#tell({ type: 'member-report', peer })
   }
 
   /** @param calledAs the member that the peer expected, if it has dialed this process for a Raft link */
   onRefused(peer: NodeIdentity, refusal: PeerRefusal, by: 'us' | 'them', calledAs?: number): void {
-    if (refusal.code === 'wrong-cluster') this.#dispatch({ type: 'met', peer, calledAs })
+    if (refusal.code === 'wrong-cluster') this.#tell({ type: 'met', peer, calledAs })
     else if (refusal.code === 'removed' && by === 'them') this.reportsConflict = true
     else if (refusal.code === 'copy' && by === 'them')
-      this.#dispatch({ type: 'called-copy', refusal: refusal.message, peer })
+      this.#tell({ type: 'called-copy', refusal: refusal.message, peer })
   }
 
   #view(): View {
     return { nowMs: this.world.nowMs, cluster: this.cluster, peerAddresses: this.links.addresses() }
+  }
+
+  /** Passes an event from the Raft thread to the guard. */
+  #tell(event: GuardEvent): void {
+    this.mainThread.receive(() => {
+      this.#dispatch(event)
+      if (this.isAlive) this.mainThread.maybeStall()
+    })
   }
 
   #dispatch(event: GuardEvent): void {
@@ -198,12 +228,12 @@ export class Daemon {
       case 'ask':
         this.#pending.push(() => {
           const peer = this.links.identify(effect.address.raftAddress)
-          this.#dispatch({ type: 'answer', round: effect.round, peer })
+          this.#tell({ type: 'answer', round: effect.round, peer })
         })
         break
       case 'locate':
         this.#pending.push(() =>
-          this.#dispatch({ type: 'located', place: this.#locate(effect.former) }),
+          this.#tell({ type: 'located', place: this.#locate(effect.former) }),
         )
         break
       case 'announce':

@@ -8,6 +8,7 @@ import {
   peerRefusal,
 } from '../../../src/raft/ws-transport/peer-policy.js'
 import type { Daemon } from './daemon.js'
+import type { ClusterState } from './disk.js'
 
 export class Links {
   readonly copies: CopyGuard
@@ -51,8 +52,9 @@ export class Links {
   }
 
   /** Where the other members may be. A member's recorded address comes first. */
-  addresses(): PeerAddress[] {
-    const { cluster, machine, nodeId: ownId } = this.#daemon
+  addresses(): readonly PeerAddress[] {
+    const { cluster, machine, mainThread, nodeId: ownId } = this.#daemon
+    if (mainThread.staleAdmission !== null) return mainThread.staleAdmission.peerAddresses
     const all: PeerAddress[] = [...cluster.members]
     for (const [nodeId, raftAddress] of this.#discovered) {
       const isKnown = all.some(peer => peer.nodeId === nodeId && peer.raftAddress === raftAddress)
@@ -65,7 +67,7 @@ export class Links {
 
   dropBroken(): void {
     for (const [nodeId, peer] of this.#outgoing) {
-      const isRemoved = peer.cluster.removed.includes(this.#daemon.nodeId)
+      const isRemoved = peer.links.#knownCluster().removed.includes(this.#daemon.nodeId)
       if (!this.sendsTo(peer) || isRemoved) this.#outgoing.delete(nodeId)
     }
   }
@@ -134,8 +136,13 @@ export class Links {
     dialer.onAccepted(answer)
   }
 
+  #knownCluster(): ClusterState {
+    return this.#daemon.mainThread.staleAdmission?.cluster ?? this.#daemon.cluster
+  }
+
   #checkMembership(peer: NodeIdentity): PeerRefusal | null {
-    const { cluster, disk } = this.#daemon
+    const { disk } = this.#daemon
+    const cluster = this.#knownCluster()
     const addressBook = {
       members: () => cluster.members,
       isRemoved: (nodeId: number) => cluster.removed.includes(nodeId),

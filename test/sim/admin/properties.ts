@@ -7,11 +7,14 @@ import type { World } from './world.js'
 /** Covers a start and one round of questions to the former addresses. */
 const NOTICE_MS = 9_000
 
+/** When a premise began to hold, and for how long the main threads of its two nodes had been stalled until then. */
+type Onset = { readonly atMs: number; readonly stalledMs: number }
+
 export class Properties {
   readonly #world: World
   /** Since when each premise has held without interruption. */
-  #sinceMs = new Map<string, number>()
-  #previousSinceMs = new Map<string, number>()
+  #onsets = new Map<string, Onset>()
+  #previousOnsets = new Map<string, Onset>()
   readonly #origins = new Map<string, ClusterState['origin']>()
   /** For each cluster, those that existed while it had a leader, or against which one of its nodes was resumed. */
   readonly #contested = new Map<string, Set<string>>()
@@ -36,8 +39,8 @@ export class Properties {
 
   check(): void {
     this.noteContests()
-    this.#previousSinceMs = this.#sinceMs
-    this.#sinceMs = new Map()
+    this.#previousOnsets = this.#onsets
+    this.#onsets = new Map()
     const { daemons } = this.#world
     for (const node of daemons) {
       this.#checkStop(node)
@@ -68,10 +71,10 @@ export class Properties {
     const isOverridden = isForced || node.disk.resumedAgainst.includes(other.clusterUuid)
     if (!isUnused(node) || isOverridden || !other.serves || !listsAddressOf(other, node)) return
     const rule = 'an unused node does not serve beside a working cluster that lists its address'
-    const heldMs = this.#heldMs(rule, node, other)
+    const { heldMs, isDue } = this.#track(rule, node, other)
     // If the contact exists from its start, the node must not serve even for a moment.
     const isFromStart = other.servesSinceMs < node.startedMs && heldMs >= node.ageMs
-    if (heldMs >= NOTICE_MS || isFromStart) this.#verify(rule, !node.serves, node, other)
+    if (isDue || isFromStart) this.#verify(rule, !node.serves, node, other)
   }
 
   #checkSiblings(node: Daemon, other: Daemon): void {
@@ -92,18 +95,20 @@ export class Properties {
   #checkReport(node: Daemon, other: Daemon): void {
     const isInContact = listsAddressOf(node, other) || knowsAddressOf(node, other)
     if (!node.serves || !other.serves || !isInContact) return
-    this.#expect(
-      'two serving clusters in contact both report the split brain',
-      node,
-      other,
-      () =>
-        node.reportedClusters().includes(other.clusterUuid) &&
-        other.reportedClusters().includes(node.clusterUuid),
-    )
+    const rule = 'two serving clusters in contact both report the split brain'
+    const { isDue } = this.#track(rule, node, other)
+    // A stalled node neither shows its status nor polls the other, so the check waits for the delayed poll.
+    if (!isDue || node.mainThread.isBehind || other.mainThread.isBehind) return
+    const isReported =
+      node.reportedClusters().includes(other.clusterUuid) &&
+      other.reportedClusters().includes(node.clusterUuid)
+    this.#verify(rule, isReported, node, other)
   }
 
   /** Behind NAT, a node cannot tell whether it is a drill, so it asks nobody. It must say so until it gets members. */
   #checkNatWarning(node: Daemon, other: Daemon): void {
+    // Nobody can read the status of a stalled node.
+    if (node.mainThread.isStalled) return
     const isAlone = node.cluster.members.length === 1
     if (node.machine.isBehindNat && node.serves && isAlone && areAtFormerAddresses(node, other))
       this.#verify(
@@ -132,15 +137,15 @@ export class Properties {
     )
     if (hasLedNode) return
     const rule = 'an old node that starts after a recovery stops'
-    const heldMs = this.#heldMs(rule, node, other)
-    if (heldMs >= NOTICE_MS || heldMs >= node.ageMs) this.#verify(rule, !node.runsRaft, node, other)
+    const { heldMs, isDue } = this.#track(rule, node, other)
+    if (isDue || heldMs >= node.ageMs) this.#verify(rule, !node.runsRaft, node, other)
   }
 
   #noteLeaderBeside(node: Daemon, other: Daemon): void {
     const { ledBeside } = node.disk
     if (!node.serves || isUnused(node) || !listsAddressOf(node, other)) return
     if (ledBeside.includes(other.clusterUuid)) return
-    if (this.#heldMs('leader beside', node, other) >= NOTICE_MS)
+    if (this.#track('leader beside', node, other).isDue)
       node.store({ ledBeside: [...ledBeside, other.clusterUuid] })
   }
 
@@ -206,14 +211,18 @@ export class Properties {
 
   /** Call this in every second in which the rule's premise holds. */
   #expect(rule: string, node: Daemon, other: Daemon, holds: () => boolean): void {
-    if (this.#heldMs(rule, node, other) >= NOTICE_MS) this.#verify(rule, holds(), node, other)
+    if (this.#track(rule, node, other).isDue) this.#verify(rule, holds(), node, other)
   }
 
-  #heldMs(premise: string, node: Daemon, other: Daemon): number {
+  /** `isDue`: the nodes must have noticed. They get more time only for their own stalls while the premise has held. */
+  #track(premise: string, node: Daemon, other: Daemon): { heldMs: number; isDue: boolean } {
     const key = `${premise} ${node.runId} ${other.runId}`
-    const sinceMs = this.#previousSinceMs.get(key) ?? this.#world.nowMs - 1_000
-    this.#sinceMs.set(key, sinceMs)
-    return this.#world.nowMs - sinceMs
+    const { nowMs } = this.#world
+    const stalledMs = node.mainThread.stalledMs + other.mainThread.stalledMs
+    const onset = this.#previousOnsets.get(key) ?? { atMs: nowMs - 1_000, stalledMs }
+    this.#onsets.set(key, onset)
+    const heldMs = nowMs - onset.atMs
+    return { heldMs, isDue: heldMs >= NOTICE_MS + stalledMs - onset.stalledMs }
   }
 
   #verify(rule: string, holds: boolean, ...nodes: readonly Daemon[]): void {

@@ -25,6 +25,7 @@ export class Repair {
       'repairs the network and the configurations, and follows the instructions',
     )
     world.heal()
+    world.hasStalls = false
     for (const machine of world.machines) {
       if (machine.configuredAddress !== machine.address) world.stop(machine)
       machine.configuredAddress = machine.address

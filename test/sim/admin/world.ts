@@ -24,6 +24,8 @@ export type Machine = {
 
 export class World {
   nowMs = 0
+  /** Whether main threads stall. Clearing this also ends the current stalls. */
+  hasStalls = false
   readonly machines: Machine[] = []
   readonly trace = new WorldTrace(() => this.nowMs)
   readonly findings = new Findings(finding => this.trace.add('FOUND', finding))
