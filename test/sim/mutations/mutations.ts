@@ -37,6 +37,14 @@ export const mutations: readonly Mutation[] = [
     ],
   },
   {
+    name: 'keep-leading-while-stalled',
+    caughtBy: 'raft/stalled-main-thread',
+    foundAt: 33,
+    foundIn: 'liveness',
+    module: 'src/raft/stall-watch',
+    edits: [{ find: 'if (successor === undefined)', replace: 'if (true)' }],
+  },
+  {
     name: 'count-a-node-that-only-answers',
     caughtBy: 'effects/cluster/member-steps',
     foundAt: 9,
