@@ -125,6 +125,9 @@ const launcher = {
   define: parts.define,
 }
 
+/** It runs for as long as the node. In chunks shared with the other workers, it would load code that it never uses. */
+const RAFT_WORKER = join('src', 'node', 'raft-thread', 'raft-worker.ts')
+
 export async function bundle() {
   const builds = [
     launcher,
@@ -137,9 +140,10 @@ export async function bundle() {
     },
     { ...parts, entryPoints: LIBRARIES_APART, plugins: [librariesApart] },
     { ...parts, entryPoints: { scan: 'src/scan/index.ts' } },
+    { ...modules, entryPoints: [RAFT_WORKER] },
     {
       ...modules,
-      entryPoints: ['bin/cluster.ts', ...workerSources('src')],
+      entryPoints: ['bin/cluster.ts', ...workerSources('src').filter(path => path !== RAFT_WORKER)],
       splitting: true,
       // None of these makes a certificate, but esbuild writes a chunk for an import on demand even in unused code.
       external: [...unbundledPackages, ...X509_LIBRARIES],
