@@ -31,6 +31,7 @@ import { Outbox } from './outbox.js'
 import type { ApplyEntry, TransportHandlers } from './ports.js'
 import { SnapshotCoordinator } from './snapshots/snapshot-coordinator.js'
 import type { SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
+import { raftThreadStallLog } from './stall-log.js'
 import { StatusBuilder } from './status-builder.js'
 import { Ticker } from './ticker.js'
 
@@ -78,10 +79,7 @@ export class CoreLoop {
     this.#core = core
     const guard = (work: () => void) => void this.guard(work)
     const onTicks = (count: number) => this.#onTicks(count)
-    const onStall = (stallMs: number): void => {
-      if (!dependencies.sharesMainThread)
-        log.warn({ stallMs: Math.round(stallMs) }, 'the Raft thread stalled')
-    }
+    const onStall = dependencies.sharesMainThread ? () => {} : raftThreadStallLog(dependencies)
     this.#ticker = new Ticker(options, { clock, onTicks, onStall })
     const wallMs = () => clock.wallMs()
     this.#outbox = new Outbox({ transport, wallMs, compactable: () => this.#replicatedToAll() })

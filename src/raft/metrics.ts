@@ -22,6 +22,8 @@ export type RaftMetrics = {
   readonly historyConflictsTotal?: () => void
   /** How late the timer of a tick fired. */
   readonly loopLagSeconds?: (seconds: number) => void
-  /** How long the event loop or the whole process was stalled. */
+  /** How long the Raft thread was held up, which can cause an election. */
+  readonly threadStallSeconds?: (seconds: number) => void
+  /** How long the main thread or the whole process was stalled. */
   readonly loopStallSeconds?: (seconds: number) => void
 }

@@ -126,7 +126,6 @@ export class Replicator {
 
   /** Sends the main thread a new copy of the status. */
   publishStatus(): void {
-    if (!this.#maySendUnasked(0)) return
     const copy = this.statusCopy()
     this.#published = { canStamp: copy.clockReading !== null, diskStalled: copy.status.diskStalled }
     this.#driver.tell('status', copy)
@@ -154,7 +153,7 @@ export class Replicator {
           this.#history.onTime(nowMs)
           this.#changes.expire(nowMs)
         },
-        onRole: () => this.publishStatus(),
+        onRole: () => this.#publishUnasked(),
         onReadState: readState => this.#driver.tell('readState', readState),
         onCommitted: batch => this.#driver.tell('entries', batch),
         onEntry: entry => this.#changes.applied(entry),
@@ -253,7 +252,12 @@ export class Replicator {
     const { canStamp, diskStalled } = this.#published
     const loop = this.#loop
     if (canStamp !== loop.ledgerClock.isLeading || diskStalled !== loop.diskStalled)
-      this.publishStatus()
+      this.#publishUnasked()
+  }
+
+  /** What is left out here reaches the main thread in the answer to its next report. */
+  #publishUnasked(): void {
+    if (this.#maySendUnasked(0)) this.publishStatus()
   }
 
   async #changeMembership(change: MembershipChange, deadlineMs: number): Promise<void> {

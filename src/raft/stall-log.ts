@@ -1,4 +1,4 @@
-// Logs and measures the stalls of the main thread once they are over, and names the work that caused them.
+// Logs and measures the stalls of either thread once they are over. For the main thread, it names the work that caused them.
 import { type Activities, type LongestActivity, activities as ofThisThread } from '../lib/index.js'
 import type { RaftMetrics } from './metrics.js'
 import type { Clock, Log } from './ports.js'
@@ -18,12 +18,25 @@ export type StallLogDependencies = {
   readonly activities?: Activities
 }
 
+/** Returns the `onStall` of the Raft thread's ticker, which must start now. */
+export function raftThreadStallLog({
+  clock,
+  log,
+  metrics,
+}: StallLogDependencies): TickerDependencies['onStall'] {
+  const levelOf = stallLevels(clock)
+  return stallMs => {
+    log[levelOf(stallMs)]({ stallMs: Math.round(stallMs) }, 'the Raft thread stalled')
+    metrics.threadStallSeconds?.(stallMs / 1000)
+  }
+}
+
 /** Returns the callbacks for the main thread's ticker, which must start now. */
 export function stallLog(
   dependencies: StallLogDependencies,
 ): Required<Pick<TickerDependencies, 'onLag' | 'onStall'>> {
   const { clock, log, metrics, activities = ofThisThread } = dependencies
-  const startedMs = clock.monotonicMs()
+  const levelOf = stallLevels(clock)
   let longest: LongestActivity | null = null
   return {
     onLag(lagMs) {
@@ -31,18 +44,21 @@ export function stallLog(
       longest = activities.takeLongest()
     },
     onStall(stallMs) {
-      const wasStarting = clock.monotonicMs() - stallMs - startedMs < STARTING_MS
-      const isUsual = wasStarting && stallMs < STARTING_STALL_MS_MAX
       const cause = longest !== null &&
         longest.ms >= CAUSE_SHARE_MIN * stallMs && {
           running: longest.name,
           runningMs: Math.round(longest.ms),
         }
-      log[isUsual ? 'info' : 'warn'](
-        { stallMs: Math.round(stallMs), ...cause },
-        'this process stalled',
-      )
+      log[levelOf(stallMs)]({ stallMs: Math.round(stallMs), ...cause }, 'this process stalled')
       metrics.loopStallSeconds?.(stallMs / 1000)
     },
+  }
+}
+
+function stallLevels(clock: Clock): (stallMs: number) => 'info' | 'warn' {
+  const startedMs = clock.monotonicMs()
+  return stallMs => {
+    const wasStarting = clock.monotonicMs() - stallMs - startedMs < STARTING_MS
+    return wasStarting && stallMs < STARTING_STALL_MS_MAX ? 'info' : 'warn'
   }
 }

@@ -100,6 +100,7 @@ t.test('a pause of the whole process is not taken for a stall of its main thread
   leader.process.resume()
   await cluster.clock.run(100)
   t.notOk(leader.logged('the main thread is stalled'))
+  t.ok(leader.logged('the Raft thread stalled'))
 })
 
 t.test('neither the log nor the channel of a stalled follower grows without limit', async t => {

@@ -54,7 +54,13 @@ export function raftMetrics(registry: Registry): RaftMetrics {
   const stalls = addHistogram(
     registry,
     'raft_loop_stall_seconds',
-    'Duration of event loop stalls',
+    'Duration of stalls of the main thread',
+    secondsBuckets,
+  )
+  const threadStalls = addHistogram(
+    registry,
+    'raft_thread_stall_seconds',
+    'Duration of stalls of the Raft thread',
     secondsBuckets,
   )
   const snapshotSent = addHistogram(
@@ -95,6 +101,7 @@ export function raftMetrics(registry: Registry): RaftMetrics {
     applyEntries: entries => applyEntries.observe(entries),
     electionsTotal: () => elections.inc(),
     loopLagSeconds: addLoopLag(registry),
+    threadStallSeconds: seconds => threadStalls.observe(seconds),
     loopStallSeconds: seconds => stalls.observe(seconds),
   }
 }

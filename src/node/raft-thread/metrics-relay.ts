@@ -12,6 +12,7 @@ const RELAYED = [
   'snapshotSentSeconds',
   'snapshotsFailedTotal',
   'snapshotsInstalledTotal',
+  'threadStallSeconds',
   'diskStallsTotal',
   'historyConflictsTotal',
 ] as const satisfies readonly (keyof RaftMetrics)[]
