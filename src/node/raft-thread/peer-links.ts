@@ -107,6 +107,11 @@ export class PeerLinks {
     return this.#host.call('cutOffBy', { cert, key, ca })
   }
 
+  /** Resolves once the facts are up to date, and the events and answers so far have been handled. */
+  async catchUp(): Promise<void> {
+    this.#facts = await this.#host.call('linkFacts')
+  }
+
   #schedulePoll(): void {
     if (!this.#isClosed)
       this.#cancelPoll = this.#dependencies.clock.after(POLL_EVERY_MS, () => this.#poll())
@@ -115,11 +120,8 @@ export class PeerLinks {
   #poll(): void {
     // What the split-brain guard reports also depends on the time.
     this.updateAdmission()
-    this.#host.call('linkFacts').then(
-      facts => {
-        this.#facts = facts
-        this.#schedulePoll()
-      },
+    this.catchUp().then(
+      () => this.#schedulePoll(),
       // The Raft thread has ended, which is reported where it was started.
       () => {},
     )

@@ -36,6 +36,8 @@ export type GuardHost = {
   ask(address: Address): Promise<Peer | null>
   locate(former: readonly Address[]): Promise<Place>
   announce(): void
+  /** Resolves once the handshakes that have ended so far have reached the guard. */
+  catchUp(): Promise<void>
   serve(): void
   refuse(cause: StopCause): void
   exit(cause: StopCause): void
@@ -124,9 +126,18 @@ export class SplitBrainGuard {
     const tickMs = nextTickMs(state)
     if (tickMs === null) return
     const delayMs = Math.max(0, tickMs - view.nowMs)
-    this.#cancelTick = this.#dependencies.clock.after(delayMs, () =>
-      this.dispatch({ type: 'tick' }),
-    )
+    this.#cancelTick = this.#dependencies.clock.after(delayMs, () => {
+      this.#tick(host).catch(host.fail)
+    })
+  }
+
+  /**
+   * After a stall of this thread, timers run before the messages that have waited. Without catching up, a check would
+   * time out although its answer has arrived, and an old node would start beside the cluster that was recovered from it.
+   */
+  async #tick(host: GuardHost): Promise<void> {
+    await host.catchUp()
+    if (this.#host === host) this.dispatch({ type: 'tick' })
   }
 
   async #run(effect: GuardEffect, host: GuardHost): Promise<void> {

@@ -21,6 +21,7 @@ export function startGuard(opened: NodeResources): Promise<string | null> {
     ask: async address => links?.identify(address) ?? null,
     locate: async former => links && findOwnPlace(former, { raftAddress, links }),
     announce: () => links?.announce(),
+    catchUp: async () => links?.catchUp(),
     serve: () => verdict.resolve(null),
     refuse(cause) {
       const reason = describe(cause)

@@ -49,7 +49,7 @@ export class MainThread {
     else handle()
   }
 
-  /** As in Node, the timers that are due run before the messages that have arrived. */
+  /** The guard handles a timer that is due only after the messages that have arrived. */
   step(runTimers: () => void): void {
     const { world } = this.#daemon
     if (this.#resumesAtMs === null) this.#pollDelayMs = Math.max(0, this.#pollDelayMs - 1_000)
@@ -60,8 +60,9 @@ export class MainThread {
       this.#resumesAtMs = null
       this.staleAdmission = null
     }
-    runTimers()
     while (!this.isStalled && this.#inbox.length > 0) this.#inbox.shift()?.()
+    if (this.isStalled) return
+    runTimers()
     this.maybeStall()
   }
 }
