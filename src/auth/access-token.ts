@@ -2,7 +2,7 @@
 
 import { compactVerify, decodeProtectedHeader, errors, SignJWT } from 'jose'
 import type { SigningKey, User } from '../ledger/index.js'
-import { isFailure } from '../lib/index.js'
+import { isFailure, poolTurns } from '../lib/index.js'
 import {
   type AccessClaims,
   type AccessFailure,
@@ -48,7 +48,7 @@ export async function issueAccessToken(
   const { user, key, clusterUuid, nowMs, ttlSeconds = ACCESS_TTL_SECONDS } = request
   const issuedSeconds = Math.floor(nowMs / 1000)
   const tokenId = randomUuid(random)
-  const text = await new SignJWT({ epoch: user.epoch })
+  const unsigned = new SignJWT({ epoch: user.epoch })
     .setProtectedHeader({ alg: ALGORITHM, typ: TYPE, kid: key.id })
     .setIssuer(ISSUER)
     .setAudience(clusterUuid)
@@ -56,7 +56,7 @@ export async function issueAccessToken(
     .setJti(tokenId)
     .setIssuedAt(issuedSeconds)
     .setExpirationTime(issuedSeconds + ttlSeconds)
-    .sign(keyObject(key))
+  const text = await poolTurns.cryptography.run(() => unsigned.sign(keyObject(key)))
   return { text, tokenId, expiresMs: (issuedSeconds + ttlSeconds) * 1000, ttlSeconds }
 }
 
@@ -94,7 +94,9 @@ async function verifySignature(
   key: SigningKey,
 ): Promise<AccessClaims | AccessFailure> {
   try {
-    const { payload } = await compactVerify(text, keyObject(key), { algorithms: [ALGORITHM] })
+    const { payload } = await poolTurns.cryptography.run(() =>
+      compactVerify(text, keyObject(key), { algorithms: [ALGORITHM] }),
+    )
     return readClaims(payload, key.id) ?? { ok: false, code: 'malformed' }
   } catch (error) {
     if (error instanceof errors.JWSSignatureVerificationFailed)

@@ -14,7 +14,7 @@ import type { RandomBytes } from './random.js'
 
 export type PasswordHasherOptions = {
   readonly parameters: Argon2Parameters
-  /** Maximum concurrent hashes. libuv's four threads also do the disk I/O. */
+  /** Maximum concurrent hashes. src/lib/concurrency/thread-pool.ts counts on the default. */
   readonly runningMax: number
   /** How many calls may queue, and for how long, before they fail with TooBusyError. */
   readonly waitingMax: number

@@ -1,6 +1,6 @@
 // Checks the short-lived tokens that Kubernetes or a CI system signs for its workloads, and finds their service account.
-import { decodeJwt, errors, type JWTPayload, jwtVerify } from 'jose'
-import type { Failure } from '../lib/index.js'
+import { decodeJwt, errors, type JWTPayload, type JWTVerifyGetKey, jwtVerify } from 'jose'
+import { type Failure, poolTurns } from '../lib/index.js'
 import {
   IssuerKeys,
   type KeysDependencies,
@@ -61,7 +61,14 @@ export class Workloads {
     const issuer = this.#issuers.get(claimedIssuer(text))
     if (issuer === undefined) return null
     if (text.length > TOKEN_CHARS_MAX) return refused('it is longer than 8 KB')
-    const payload = await jwtVerify(text, header => issuer.keys.find(header), {
+    let endTurn = (): void => {}
+    // The turn begins only once the key is known, because fetching it can take seconds.
+    const findKey: JWTVerifyGetKey = async header => {
+      const key = await issuer.keys.find(header)
+      endTurn = await poolTurns.cryptography.take()
+      return key
+    }
+    const payload = await jwtVerify(text, findKey, {
       algorithms: ALGORITHMS,
       requiredClaims: ['exp'],
       clockTolerance: CLOCK_AHEAD_SECONDS_MAX,
@@ -70,6 +77,7 @@ export class Workloads {
       verified => verified.payload,
       (error: Error) => error,
     )
+    endTurn()
     if (payload instanceof Error) return failureOf(payload)
     const expiresMs = Math.min(Math.floor(Number(payload.exp) * 1000), EXPIRES_MS_MAX)
     if (expiresMs <= nowMs) return EXPIRED

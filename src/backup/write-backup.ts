@@ -1,5 +1,7 @@
 // Streams a backup from a copy of the state. Only one chunk is in memory, however slow the client is.
+
 import { webcrypto } from 'node:crypto'
+import { poolTurns } from '../lib/index.js'
 import {
   type BackupMetadata,
   CHUNK_BYTES,
@@ -38,5 +40,6 @@ export async function* writeBackup(
 async function digest(bytes: Uint8Array): Promise<string> {
   // Web Crypto refuses shared memory, which a chunk never is.
   const chunk = bytes as Uint8Array<ArrayBuffer>
-  return Buffer.from(await webcrypto.subtle.digest('SHA-256', chunk)).toString('hex')
+  const hash = await poolTurns.cryptography.run(() => webcrypto.subtle.digest('SHA-256', chunk))
+  return Buffer.from(hash).toString('hex')
 }

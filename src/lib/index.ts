@@ -43,6 +43,8 @@ export {
 } from './cluster/secret-report.js'
 export type { SliceCursor, SliceProgress, SliceResult, StateSlice } from './cluster/state-slice.js'
 export { commaSeparated } from './comma-separated.js'
+export { poolTurns } from './concurrency/thread-pool.js'
+export { Turns } from './concurrency/turns.js'
 export type { Deferred } from './deferred.js'
 export { deferred } from './deferred.js'
 export {

@@ -1,5 +1,7 @@
 // An OpenID Connect provider: the authorization code flow with PKCE (OpenID Connect Core 3.1, RFC 7636).
+
 import type * as OpenId from 'openid-client'
+import { poolTurns } from '../../lib/index.js'
 import {
   type Claims,
   claimAt,
@@ -78,7 +80,9 @@ export class OidcProvider {
         scope: this.#options.scopes,
         state: checks.state,
         nonce: checks.nonce,
-        code_challenge: await library.calculatePKCECodeChallenge(checks.verifier),
+        code_challenge: await poolTurns.cryptography.run(() =>
+          library.calculatePKCECodeChallenge(checks.verifier),
+        ),
         code_challenge_method: 'S256',
       })
       return { url: url.href, checks }

@@ -1,10 +1,9 @@
 // Answers AXFR (RFC 5936) and IXFR (RFC 1995), a few at a time and one message per event loop turn.
 import { lossOfKey, serialOf, type Zone } from '../../ledger/index.js'
-import type { Log } from '../../lib/index.js'
+import { type Log, Turns } from '../../lib/index.js'
 import { type Access, LOCAL_READ, NOBODY, type Service } from '../../service/index.js'
 import type { Asker } from '../asker.js'
 import { encodeReply, nsOf, type Query, type Reply, type ResourceRecord, soaOf } from '../wire.js'
-import { Turns } from './concurrency-limit.js'
 import { readDifference, revisionOfSerial } from './difference.js'
 import { WholeFirst } from './full-transfer-first.js'
 
@@ -21,6 +20,7 @@ export type TransferDependencies = {
 type Part = { readonly zone: Zone; readonly records: readonly ResourceRecord[] }
 type Send = (reply: Reply) => Promise<void>
 
+/** The others wait, as a secondary that starts asks for all its zones together. */
 const RUNNING_MAX = 2
 /** Less than a connection may be idle. */
 const WAIT_MS = 5000

@@ -3,7 +3,12 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { isIPv6 } from 'node:net'
 import { join, resolve } from 'node:path'
-import { BACKUP_KEY_FILE, type BackupKeyFile, replaceFileAsync } from '../../lib/index.js'
+import {
+  BACKUP_KEY_FILE,
+  type BackupKeyFile,
+  poolTurns,
+  replaceFileAsync,
+} from '../../lib/index.js'
 import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import { unauthorized } from './token-errors.js'
@@ -20,7 +25,8 @@ export class BackupKey {
 
   writeTo(directory: string, address: string): Promise<void> {
     const content: BackupKeyFile = { key: this.#key, address }
-    return replaceFileAsync(join(directory, BACKUP_KEY_FILE), JSON.stringify(content), 0o600)
+    const path = join(directory, BACKUP_KEY_FILE)
+    return poolTurns.files.run(() => replaceFileAsync(path, JSON.stringify(content), 0o600))
   }
 }
 

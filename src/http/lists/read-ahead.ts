@@ -4,7 +4,7 @@
 import { randomUUID } from 'node:crypto'
 import { type FileHandle, open, unlink } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type Deferred, deferred } from '../../lib/index.js'
+import { type Deferred, deferred, poolTurns } from '../../lib/index.js'
 import { assertDiskSpace, type ServiceClock, systemDiskSpace } from '../../service/index.js'
 
 type Chunk = string | Uint8Array
@@ -61,7 +61,7 @@ class ReadAhead {
   end(): void {
     this.#isClosed = true
     this.#notify()
-    if (this.#fillState !== 'running') void this.#file?.close()
+    if (this.#fillState !== 'running') this.#closeFile()
   }
 
   fill(chunks: Chunks): void {
@@ -75,7 +75,7 @@ class ReadAhead {
         },
       )
       .then(() => {
-        if (this.#isClosed) void this.#file?.close()
+        if (this.#isClosed) this.#closeFile()
         this.#notify()
       })
   }
@@ -114,17 +114,26 @@ class ReadAhead {
         path: directory,
         bytes: DISK_CHECK_BYTES,
       })
-    this.#file ??= await openUnlinked(directory)
-    const { bytesWritten } = await this.#file.write(bytes, 0, bytes.byteLength, this.#bytesWritten)
+    const { bytesWritten } = await poolTurns.files.run(async () => {
+      this.#file ??= await openUnlinked(directory)
+      return this.#file.write(bytes, 0, bytes.byteLength, this.#bytesWritten)
+    })
     if (bytesWritten < bytes.byteLength) throw new Error('the disk is full')
     this.#bytesWritten += bytesWritten
   }
 
   async #readFile(): Promise<Chunk> {
     const bytes = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, this.#bytesWritten - this.#bytesRead))
-    const read = await this.#file?.read(bytes, 0, bytes.byteLength, this.#bytesRead)
+    const read = await poolTurns.files.run(async () =>
+      this.#file?.read(bytes, 0, bytes.byteLength, this.#bytesRead),
+    )
     this.#bytesRead += read?.bytesRead ?? 0
     return bytes.subarray(0, read?.bytesRead)
+  }
+
+  #closeFile(): void {
+    const file = this.#file
+    if (file !== null) void poolTurns.files.run(() => file.close())
   }
 
   #notify(): void {

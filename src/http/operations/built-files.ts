@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises'
 import { extname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { brotliCompress, constants } from 'node:zlib'
-import { programRoot } from '../../lib/index.js'
+import { poolTurns, programRoot } from '../../lib/index.js'
 
 export const INDEX_PAGE = 'index.html'
 export const HTML = 'text/html; charset=utf-8'
@@ -65,16 +65,18 @@ export class BuiltFiles {
   }
 
   async #load(name: string): Promise<File> {
-    const plain = await readFile(join(this.#directory, name))
+    const plain = await poolTurns.files.run(() => readFile(join(this.#directory, name)))
     const extension = extname(name)
     const params = { [constants.BROTLI_PARAM_QUALITY]: BROTLI_QUALITY }
-    const brotli = compressedExtensions.has(extension) ? null : await compress(plain, { params })
+    const brotli = compressedExtensions.has(extension)
+      ? null
+      : await poolTurns.compression.run(() => compress(plain, { params }))
     return { type: contentTypes[extension] ?? 'application/octet-stream', plain, brotli }
   }
 
   async #list(): Promise<ReadonlySet<string>> {
     try {
-      const paths = await readdir(this.#directory, { recursive: true })
+      const paths = await poolTurns.files.run(() => readdir(this.#directory, { recursive: true }))
       const files = paths.filter(name => extname(name) !== '')
       return new Set(files.map(name => name.replaceAll('\\', '/')))
     } catch {

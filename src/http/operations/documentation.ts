@@ -1,7 +1,9 @@
 // The OpenAPI documents, /docs (Swagger UI) and /redoc (a plain reference page); they load nothing from other servers.
+
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
+import { poolTurns } from '../../lib/index.js'
 import { ApiError } from '../answer/api-error.js'
 import { prefixPageUrls } from '../answer/public-path.js'
 import { sendText } from '../answer/send.js'
@@ -136,7 +138,7 @@ const assetRoute = defineRoute({
     if (file === 'initializer.js') sendPage(call, docsScript(call.app.publicPath), SCRIPT)
     else if (type === undefined)
       throw new ApiError(404, 'no-such-path', `There is no file ${file.slice(0, 100)} in /docs.`)
-    else sendPage(call, await readFile(join(swaggerFolder, file)), type)
+    else sendPage(call, await poolTurns.files.run(() => readFile(join(swaggerFolder, file))), type)
     return null
   },
 })

@@ -4,7 +4,7 @@ import { statfs } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
 import type { MachineFacts } from '../../gateway/index.js'
-import type { CertificateEnd } from '../../lib/index.js'
+import { type CertificateEnd, poolTurns } from '../../lib/index.js'
 
 /** @param reservedBytes of the free space, what is promised to work under way */
 export async function machineFacts(
@@ -12,7 +12,7 @@ export async function machineFacts(
   certificateEnds: readonly CertificateEnd[],
   reservedBytes = 0,
 ): Promise<MachineFacts> {
-  const { blocks, bfree, bavail, bsize } = await statfs(directory)
+  const { blocks, bfree, bavail, bsize } = await poolTurns.diskSpace.run(() => statfs(directory))
   return {
     name: hostname(),
     diskUsedBytes: (blocks - bfree) * bsize,

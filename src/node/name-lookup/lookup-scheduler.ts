@@ -1,5 +1,5 @@
-// Decides where each lookup runs, so that a name whose lookup hangs delays no other name. libuv runs only two lookups
-// at a time and cannot cancel them, and they occupy threads that the Raft log needs too. So this process runs one
+// Decides where each lookup runs, so that a name whose lookup hangs delays no other name. libuv cannot cancel a
+// lookup, and each occupies a thread of the pool that the Raft log needs too. So each thread of this process runs one
 // lookup at a time, and a child process takes those that would have to wait for it.
 import type { Clock } from '../../raft/index.js'
 import type { LookupAnswer, LookupQuestion } from './system-lookup.js'

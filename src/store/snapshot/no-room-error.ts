@@ -1,7 +1,9 @@
 // Disk space checks for copies of the state. They fail early where possible, because a full disk is fatal.
+
 import { statSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
 import { dirname } from 'node:path'
+import { poolTurns } from '../../lib/index.js'
 
 /** SQLite's and the operating system's out-of-space errors. */
 const NO_ROOM = /database or disk is full|ENOSPC|EDQUOT/
@@ -20,7 +22,7 @@ export type DiskSpace = {
 
 export const systemDiskSpace: DiskSpace = {
   async freeBytes(path) {
-    const { bavail, bsize } = await statfs(path)
+    const { bavail, bsize } = await poolTurns.diskSpace.run(() => statfs(path))
     return bavail * bsize
   },
   spareBytes: 64 << 20,

@@ -1,6 +1,6 @@
 // A reference-counted snapshot file. It is deleted once it has been dropped and has no readers.
 import { type FileHandle, open, rm } from 'node:fs/promises'
-import { assert } from '../../lib/index.js'
+import { assert, poolTurns } from '../../lib/index.js'
 import type { SnapshotHeader, SnapshotSource } from '../../raft/index.js'
 
 export class TakenSnapshot {
@@ -22,7 +22,8 @@ export class TakenSnapshot {
     assert(!this.#isDropped, 'a dropped snapshot is not read')
     this.#readers++
     try {
-      return new FileSource(this.header, await open(this.path, 'r'), () => this.#releaseReader())
+      const file = await poolTurns.files.run(() => open(this.path, 'r'))
+      return new FileSource(this.header, file, () => this.#releaseReader())
     } catch (error) {
       this.#releaseReader()
       throw error
@@ -44,7 +45,7 @@ export class TakenSnapshot {
 
   /** A file that cannot be removed now is removed at the next start. */
   #remove(): void {
-    rm(this.path, { force: true }).catch(() => {})
+    poolTurns.files.run(() => rm(this.path, { force: true })).catch(() => {})
   }
 }
 
@@ -64,7 +65,9 @@ class FileSource implements SnapshotSource {
 
   async read(offset: number, bytes: number): Promise<Uint8Array> {
     const buffer = new Uint8Array(Math.min(bytes, this.header.bytes - offset))
-    const { bytesRead } = await this.#file.read(buffer, 0, buffer.length, offset)
+    const { bytesRead } = await poolTurns.files.run(() =>
+      this.#file.read(buffer, 0, buffer.length, offset),
+    )
     if (bytesRead < buffer.length) throw new Error('The snapshot file is shorter than it was.')
     return buffer
   }
@@ -73,6 +76,6 @@ class FileSource implements SnapshotSource {
     if (this.#isReleased) return
     this.#isReleased = true
     // The file is read-only, so a failed close does not matter.
-    this.#file.close().then(this.#onRelease, this.#onRelease)
+    poolTurns.files.run(() => this.#file.close()).then(this.#onRelease, this.#onRelease)
   }
 }
