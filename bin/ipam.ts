@@ -1,8 +1,8 @@
 #!/usr/bin/env node
-import { loadPart } from './load-part.js'
-import { exitIfNodeIsTooOld } from './prepare/node-version.mjs'
 // Entry point of `ipam`. It sets no V8 flags, as any flag makes Node recompile its built-in modules on every start.
 import { sizeThreadPool } from '../src/cli/local/size-thread-pool.js'
+import { loadPart } from './load-part.js'
+import { exitIfNodeIsTooOld } from './prepare/node-version.mjs'
 
 exitIfNodeIsTooOld()
 

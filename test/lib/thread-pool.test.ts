@@ -1,6 +1,7 @@
 // The size of libuv's thread pool that a node asks for.
-import { sizeThreadPool } from '../../src/cli/local/size-thread-pool.js'
+
 import { passwordHasherDefaults } from '../../src/auth/password-hasher.js'
+import { sizeThreadPool } from '../../src/cli/local/size-thread-pool.js'
 import { POOL_THREADS } from '../../src/lib/concurrency/thread-pool.js'
 import { t } from '../support/tap.js'
 
