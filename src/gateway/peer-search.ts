@@ -3,7 +3,7 @@
 import { promisify } from 'node:util'
 import { deserialize, serialize } from 'node:v8'
 import { constants, deflateRaw, inflateRaw } from 'node:zlib'
-import { orAborted } from '../lib/index.js'
+import { orAborted, poolTurns } from '../lib/index.js'
 import type { Clock, Log, NodeId, Raft } from '../raft/index.js'
 import type {
   IndexPart,
@@ -170,9 +170,11 @@ function isAccepted(response: Response | undefined): response is Exclude<Respons
  */
 function encode(value: SearchIndexQuery | SearchIndexAnswer): Promise<Uint8Array> {
   const options = { level: constants.Z_BEST_SPEED, maxOutputLength: PAYLOAD_BYTES_MAX }
-  return promisify(deflateRaw)(serialize(value), options)
+  const bytes = serialize(value)
+  return poolTurns.compression.run(() => promisify(deflateRaw)(bytes, options))
 }
 
 async function decode<Value>(bytes: Uint8Array): Promise<Value> {
-  return deserialize(await promisify(inflateRaw)(bytes, { maxOutputLength: INFLATED_BYTES_MAX }))
+  const options = { maxOutputLength: INFLATED_BYTES_MAX }
+  return deserialize(await poolTurns.compression.run(() => promisify(inflateRaw)(bytes, options)))
 }
