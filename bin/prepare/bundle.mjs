@@ -125,8 +125,17 @@ const launcher = {
   define: parts.define,
 }
 
-/** It runs for as long as the node. In chunks shared with the other workers, it would load code that it never uses. */
 const RAFT_WORKER = join('src', 'node', 'raft-thread', 'raft-worker.ts')
+/**
+ * The Raft thread runs for as long as the node. In chunks shared with the other workers, it would load code that it never
+ * uses, and as an ES module it would need 8 MB more.
+ */
+const raftWorker = {
+  ...parts,
+  entryPoints: [RAFT_WORKER],
+  banner: { js: "const importMetaUrl = require('node:url').pathToFileURL(__filename).href;" },
+  footer: {},
+}
 
 export async function bundle() {
   const builds = [
@@ -140,7 +149,7 @@ export async function bundle() {
     },
     { ...parts, entryPoints: LIBRARIES_APART, plugins: [librariesApart] },
     { ...parts, entryPoints: { scan: 'src/scan/index.ts' } },
-    { ...modules, entryPoints: [RAFT_WORKER] },
+    raftWorker,
     {
       ...modules,
       entryPoints: ['bin/cluster.ts', ...workerSources('src').filter(path => path !== RAFT_WORKER)],
@@ -166,7 +175,8 @@ export async function bundle() {
 function redirectTestWorkers() {
   for (const source of workerSources('src')) {
     const built = join(root, 'dist', source.replace(/\.ts$/, '.js'))
-    const bundled = relative(dirname(built), join(target, basename(built))).replaceAll(sep, '/')
+    const name = basename(source, '.ts') + (source === RAFT_WORKER ? '.cjs' : '.js')
+    const bundled = relative(dirname(built), join(target, name)).replaceAll(sep, '/')
     if (existsSync(built)) writeFileSync(built, `import '${bundled}'\n`)
   }
 }

@@ -10,7 +10,9 @@ import type { RaftWorkerData } from './raft-worker.js'
 import { channelOver } from './thread-channel.js'
 
 /** What survives a young collection here is mostly the log, which stays anyway. */
-const HEAP = { maxYoungGenerationSizeMb: 12 } as const
+const HEAP = { maxYoungGenerationSizeMb: 6 } as const
+
+const IS_BUNDLED = import.meta.url.endsWith('.cjs')
 
 export type RaftThreadDependencies = {
   readonly log: Log
@@ -33,7 +35,7 @@ export function startRaftThread(config: Config, dependencies: RaftThreadDependen
     return main
   }
   const workerData: RaftWorkerData = { level: config.logLevel, nodeId: config.nodeId }
-  const entry = new URL('./raft-worker.js', import.meta.url)
+  const entry = new URL(`./raft-worker.${IS_BUNDLED ? 'cjs' : 'js'}`, import.meta.url)
   // Node's options and the resolver's variables decide how peers' names are looked up, so this thread inherits them.
   const worker = startWorker(entry, workerData, HEAP, { inherits: true })
   const channel = channelOver(worker)

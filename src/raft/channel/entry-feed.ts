@@ -1,6 +1,6 @@
 // Passes committed entries from the Raft thread to the main thread, no faster than that applies them.
 import { assert } from '../../lib/index.js'
-import type { Entry, Index, RaftNode } from '../core/index.js'
+import type { Entry, Index, Membership, RaftNode } from '../core/index.js'
 import { decodeEntries, encodedBytes, viewOf, writeEntry } from '../entry-codec.js'
 import type { ApplyEntry } from '../ports.js'
 import type { EntryBatch } from './messages.js'
@@ -88,8 +88,12 @@ function encodeBatch({ entries, bytes: size }: Batch): EntryBatch {
   const bytes = new Uint8Array(size)
   const view = viewOf(bytes)
   let offset = 0
-  for (const entry of entries) offset = writeEntry(bytes, view, offset, entry)
-  return { bytes, memberships: entries.flatMap(({ membership }) => membership ?? []) }
+  const memberships: Membership[] = []
+  for (const entry of entries) {
+    offset = writeEntry(bytes, view, offset, entry)
+    if (entry.membership !== null) memberships.push(entry.membership)
+  }
+  return { bytes, memberships }
 }
 
 export function decodeBatch({ bytes, memberships }: EntryBatch): ApplyEntry[] {
