@@ -1,5 +1,5 @@
 // A file's rows, compressed in small batches. As objects, a million rows would take a gigabyte, and GC pauses would
-// delay the node's heartbeats.
+// delay the node's other requests.
 
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { PACKED_BYTES_MAX, ROW_CHARACTERS_MAX, ROWS_CHARACTERS_MAX } from './limits.js'

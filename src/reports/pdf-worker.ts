@@ -1,4 +1,4 @@
-// Renders one PDF, in a child process. Laying out thousands of rows takes seconds and would block heartbeats.
+// Renders one PDF, in a child process. Laying out thousands of rows takes seconds and would block other requests.
 import { parentPort, workerData } from 'node:worker_threads'
 import { PIECE_BYTES } from '../lib/index.js'
 import { Composer } from './compose.js'

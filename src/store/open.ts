@@ -134,7 +134,7 @@ function setPragmas(db: Database, { mode, cacheBytes }: OpenOptions): void {
   }
   // Commits need no fsync: the Raft log is the source of truth, and is compacted only as far as the state is synced.
   db.pragma('synchronous = NORMAL')
-  // A worker thread runs the checkpoints; on this connection they would delay Raft heartbeats.
+  // A worker thread runs the checkpoints; on this connection they would delay requests.
   db.pragma('wal_autocheckpoint = 0')
 }
 

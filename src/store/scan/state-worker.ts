@@ -1,4 +1,4 @@
-// Entry point of the state worker. Scans, hashes and checkpoints run here so that they do not delay Raft heartbeats.
+// Entry point of the state worker. Scans, hashes and checkpoints run here so that they do not delay requests.
 import { parentPort, workerData } from 'node:worker_threads'
 import { assert, unreachable } from '../../lib/index.js'
 import { WorkerCheckpoints } from './checkpoint.js'

@@ -1,4 +1,4 @@
-// The worker thread of the search index, so that searching never delays Raft heartbeats.
+// The worker thread of the search index, so that searching never delays other requests.
 import { parentPort, workerData } from 'node:worker_threads'
 import { DamagedHistoryError } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
