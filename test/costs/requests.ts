@@ -22,7 +22,7 @@ type Costs = { [work: string]: Cost }
 type Send = (server: Harness, n: number) => Promise<unknown>
 
 export async function measureRequests(meter: Meter): Promise<Costs> {
-  const cluster = new GatewayCluster({ network: LAN })
+  const cluster = new GatewayCluster({ network: LAN, hasExactStatus: false })
   await cluster.begin(CIDR)
   const leader = await cluster.leader()
   const [follower] = cluster.followersOf(leader) as [GatewayNode]
