@@ -131,13 +131,28 @@ export function sweep(rowsMax = 1000): Command {
   return { type: 'sweep', rowsMax }
 }
 
+/** Reads judge the age of a sighting by the time of the last entry, which plain `MemoryRows` do not know. */
+class TimedRows extends MemoryRows {
+  readonly #clusterTimeMs: () => number
+
+  constructor(clusterTimeMs: () => number) {
+    super()
+    this.#clusterTimeMs = clusterTimeMs
+  }
+
+  override lastTimeMs(): number {
+    return this.#clusterTimeMs()
+  }
+}
+
 /** Each request becomes the next log entry and gets the next sequence number. Tests advance `timeMs` themselves. */
 export class World {
-  readonly rows = new MemoryRows()
-  ledger = new Ledger(this.rows)
+  readonly rows: MemoryRows = new TimedRows(() => this.#lastClusterTimeMs())
+  ledger: Ledger = new Ledger(this.rows)
   revision = 0
   timeMs = START_MS
   private sequence = 0
+  #appliedTimeMs: number = 0
 
   /**
    * @param genesis whether to apply the command that creates the cluster
@@ -166,7 +181,14 @@ export class World {
 
   apply(request: Request): Outcome {
     this.revision += 1
-    return this.ledger.execute(request, { revision: this.revision, timeMs: this.timeMs })
+    const outcome = this.ledger.execute(request, { revision: this.revision, timeMs: this.timeMs })
+    this.#appliedTimeMs = this.timeMs
+    return outcome
+  }
+
+  /** As in the store, every entry advances this time, even if its command is refused. */
+  #lastClusterTimeMs(): number {
+    return this.#appliedTimeMs + (this.ledger.cluster()?.time?.addedMs ?? 0)
   }
 
   run(command: Command, idempotency: IdempotencyKey | null = null): Outcome {

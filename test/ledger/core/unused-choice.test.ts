@@ -78,6 +78,19 @@ t.test('a sighting counts for a day, or until a later scan misses the device', a
   t.equal(ipOf(seenAndReleased('dhcp'), allocate(1)), '10.0.0.1', 'an ended lease does not count')
 })
 
+t.test('reads predict that a sighting stops counting after a day', async t => {
+  const world = worldWith(network('10.0.0.0/24'), allocate(1), scan(['10.0.0.1']), release(1))
+  const firstAvailableAfter = (passedMs: number): bigint | null | undefined => {
+    world.timeMs += passedMs
+    // Reads have the time of the last entry, so the time passes for them only with a command.
+    world.result({ type: 'expire', rowsMax: 1 })
+    return world.ledger.statistics(1)?.firstAvailable
+  }
+  t.equal(firstAvailableAfter(24 * HOUR_MS), 0x0a000002n)
+  t.equal(firstAvailableAfter(1), 0x0a000001n)
+  t.equal(ipOf(world, allocate(1)), '10.0.0.1')
+})
+
 t.test('a filter skips pools and aggregates, unless it names them', async t => {
   const subnet = { gateway: null, vlanId: null, location: null, customFields: aggregateMarker }
   const aggregate = { vrf: 'default', cidr: '9.0.0.0/8', description: null, tags: ['site=a'] }
