@@ -17,6 +17,8 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
     442617087,
     // A member undoes her own deletion of a network with another user's hold, which the judge counted against her quota.
     528791609,
+    // A zone follows a network that its source enlarges, which the judge of sources did not expect.
+    163716656,
   ],
   model: [
     // The model put a move's warning about its new address after the one about its old address.

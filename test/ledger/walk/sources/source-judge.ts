@@ -11,6 +11,10 @@ const BOOKKEEPING: ReadonlySet<string> = new Set([
   'kept_mask',
 ])
 const MARKS: ReadonlySet<string> = new Set(['revision', 'updated_at', 'source_id', 'missing_since'])
+const ZONE_NETWORKS: ReadonlySet<string> = new Set(['revision', 'updated_at', 'networks'])
+
+/** The CIDRs of a source's network before and after it grew. */
+type Growth = { readonly vrfId: unknown; readonly from: string; readonly to: string }
 
 export class SourceJudge {
   /** What the last step did. */
@@ -25,15 +29,17 @@ export class SourceJudge {
     return changes => {
       this.events = []
       if (sourceId === null) return
+      const growths: Growth[] = changes.flatMap(change => growthOf(change, sourceId) ?? [])
       for (const change of changes) {
-        if (stored?.state === 'applying') this.#judge(change, sourceId)
+        if (stored?.state === 'applying') this.#judge(change, sourceId, growths)
         else if (change.action === 'network.created')
           this.events.push('an undo brought back the network of a source')
       }
     }
   }
 
-  #judge({ action, entity, entityId, before, after }: Change, sourceId: number): void {
+  #judge(change: Change, sourceId: number, growths: readonly Growth[]): void {
+    const { action, entity, entityId, before, after } = change
     const fail = (what: string): never => {
       const images = `${JSON.stringify(before)}\n  ${JSON.stringify(after)}`
       throw new Error(`a source ${what}: ${action}\n  ${entity} ${entityId}\n  ${images}`)
@@ -49,6 +55,8 @@ export class SourceJudge {
       if (/deleted|released|cancelled/.test(action)) this.events.push(`a source's run: ${action}`)
       return
     }
+    // A zone follows a network that grows, whoever resizes it, or else the hosts in the new part would get no names.
+    if (entity === 'zone' && after !== null && onlyFollows(growths, before, after)) return
     const isUnowned = this.reads.sources.byId(Number(before.source_id ?? 0)) === null
     const isAdopted =
       isUnowned && after?.source_id === sourceId && differsOnlyIn(MARKS, before, after)
@@ -58,6 +66,29 @@ export class SourceJudge {
     if (!isAdopted && !mayEnd && !(after && differsOnlyIn(BOOKKEEPING, before, after)))
       fail('changed what it does not own')
   }
+}
+
+function growthOf({ entity, before, after }: Change, sourceId: number): Growth | null {
+  if (entity !== 'network' || before?.source_id !== sourceId || after === null) return null
+  const from: string = String(before.cidr)
+  const to: string = String(after.cidr)
+  const prefixLengthOf = (cidr: string): number => Number(cidr.split('/')[1])
+  return prefixLengthOf(to) < prefixLengthOf(from) ? { vrfId: before.vrf_id, from, to } : null
+}
+
+/** Whether a zone only gained the new CIDRs of networks that it named, and lost at most their old ones. */
+function onlyFollows(growths: readonly Growth[], before: Image, after: Image): boolean {
+  const had: ReadonlySet<string> = new Set(before.networks as string[])
+  const has: ReadonlySet<string> = new Set(after.networks as string[])
+  const followed: Growth[] = growths.filter(
+    ({ vrfId, from, to }) => vrfId === before.vrf_id && had.has(from) && has.has(to),
+  )
+  return (
+    followed.length > 0 &&
+    differsOnlyIn(ZONE_NETWORKS, before, after) &&
+    has.difference(had).isSubsetOf(new Set(followed.map(({ to }) => to))) &&
+    had.difference(has).isSubsetOf(new Set(followed.map(({ from }) => from)))
+  )
 }
 
 function differsOnlyIn(allowed: ReadonlySet<string>, before: Image, after: Image): boolean {
