@@ -111,7 +111,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     cluster: null,
   }
 
-  /** It matters only after a restore, which these rows never see. */
+  /** These rows know of no entries. `World` supplies the time where a test needs it. */
   lastTimeMs(): number {
     return 0
   }

@@ -22,7 +22,8 @@ type Now = { readonly timeMs: number; readonly addedMs: number }
 
 export class OutageRecorder {
   readonly #dependencies: OutageRecorderDependencies
-  readonly #handled = new WeakSet<Outage>()
+  /** The `untilMs` of the handled outages. Objects cannot be compared, because each reading has its own copies. */
+  #handled = new Set<number>()
 
   constructor(dependencies: OutageRecorderDependencies) {
     this.#dependencies = dependencies
@@ -40,12 +41,13 @@ export class OutageRecorder {
       const affectsAnything = (nextDueMs() ?? Infinity) < graceEndOf(outage) + now.addedMs
       if (affectsAnything && !canPauseExpiry()) return
       if (affectsAnything) await this.#pause(outage)
-      this.#handled.add(outage)
+      const listed = new Set(outages.map(({ untilMs }) => untilMs))
+      this.#handled = this.#handled.intersection(listed).add(outage.untilMs)
     }
   }
 
   #isOpen(outage: Outage, { timeMs, addedMs }: Now): boolean {
-    return !this.#handled.has(outage) && timeMs < graceEndOf(outage) + addedMs
+    return !this.#handled.has(outage.untilMs) && timeMs < graceEndOf(outage) + addedMs
   }
 
   async #pause(outage: Outage): Promise<void> {
