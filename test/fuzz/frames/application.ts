@@ -50,11 +50,11 @@ export const forwardedCommands: Part = {
 }
 
 function createRaft(role: 'leader' | 'follower'): Raft {
-  const status = { nodeId: OWN_ID, term: 1, lastIndex: 1, membership, progress: [] }
+  const status = { nodeId: OWN_ID, role, term: 1, lastIndex: 1, membership, progress: [] }
   const raft = {
     roleStatus: () => ({ role, leaderId: PEER_ID }),
     status: () => status,
-    probeDisks: () => {},
+    probeDisks: async () => status.lastIndex,
     sendApplication: (_: number, frame: Uint8Array) => assert.ok(unpackFrame(frame)),
   }
   return raft as unknown as Raft
