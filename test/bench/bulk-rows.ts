@@ -17,10 +17,11 @@ export function dotted(address: number): string {
 export const hostnameOf = (n: number): string => `host-${n}`
 export const descriptionOf = (n: number): string => `Building ${n % 97}, room ${n}`
 
-export function csvOf(rows: number, kind: Kind): string {
+/** @param offset is added to each address */
+export function csvOf(rows: number, kind: Kind, offset = 0): string {
   const lines = [`IP,Hostname,Description${kind === 'rich' ? ',MAC,Owner,Tags' : ''}`]
   for (let n = 0; n < rows; n++) {
-    const line = `${dotted(addressOf(n))},${hostnameOf(n)},"${descriptionOf(n)}"`
+    const line = `${dotted(addressOf(n) + offset)},${hostnameOf(n)},"${descriptionOf(n)}"`
     const mac = `02${n.toString(16).padStart(10, '0')}`.replace(/..(?!$)/g, '$&:')
     lines.push(kind === 'rich' ? `${line},${mac},team-${n % 40},production` : line)
   }

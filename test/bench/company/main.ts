@@ -2,6 +2,7 @@
 //   pages    CPU time and longest event loop block of pages and lookups, whose answers do not grow with the company
 //   lists    the same for whole lists, for which only the block has a target
 //   console  the JSON that each console page loads in Chromium, in the larger company
+//   jobs     the CLI's whole jobs, such as an import or a backup (see jobs.ts)
 // Environment (defaults): COMPANY_SITES (50,500); COMPANY_ROUNDS (9); COMPANY_ONLY, a regular expression that selects
 // requests and pages; COMPANY_DATA, a directory in which the generated companies are kept for later runs.
 // IPAM_OLDER_PROGRAM adds an older build. That build then generates the companies, so that both can open them.
@@ -10,10 +11,11 @@ import { type Build, builds, printNodes, thisBuild } from '../builds.js'
 import { print } from '../statistics.js'
 import { copyCompany, killNodes, startNode } from './company-copies.js'
 import { CONSOLE_PAGES, measureConsole } from './console-traffic.js'
+import { measureJobs } from './jobs.js'
 import { LISTS, type Operation, PAGES } from './operations.js'
 import { measureRequests, printBlocks, printGrowth } from './request-costs.js'
 
-const ALL_PARTS = ['pages', 'lists', 'console']
+const ALL_PARTS = ['pages', 'lists', 'console', 'jobs']
 const PARTS = process.argv.length > 2 ? process.argv.slice(2) : ALL_PARTS
 if (PARTS.some(part => !ALL_PARTS.includes(part))) throw new Error(`The parts are ${ALL_PARTS}`)
 const [SMALL = 0, LARGE = 0] = (process.env.COMPANY_SITES ?? '50,500').split(',').map(Number)
@@ -27,6 +29,8 @@ const OLDER_CAP_MS = 2000
 const CAP_MS = 20_000
 
 printNodes()
+if (PARTS.includes('jobs')) await measureJobs([SMALL, LARGE], ONLY)
+if (PARTS.every(part => part === 'jobs')) process.exit()
 for (const build of process.env.COMPANY_OLDER_ONLY ? builds.slice(1) : builds) {
   print(`\n${build === thisBuild ? 'This build' : 'Older program'}, ${SMALL} and ${LARGE} sites`)
   await measureBuild(build)
