@@ -1,7 +1,7 @@
 // Runs the command line of this process.
 import { once } from 'node:events'
-import { createProgram, exitCodes, runProgram } from '../src/cli/index.js'
-import { localClusterCommands, localCommands } from '../src/cli/local/index.js'
+import { createProgram, exitCodes, onLongList, runProgram } from '../src/cli/index.js'
+import { keepHeapSmall, localClusterCommands, localCommands } from '../src/cli/local/index.js'
 
 const { stdout, stderr } = process
 const processIo = {
@@ -29,6 +29,8 @@ stdout.on('error', (error: NodeJS.ErrnoException) => {
 stderr.on('error', () => {
   if (!isDaemon) process.exit(exitCodes.refused)
 })
+
+onLongList(() => void keepHeapSmall())
 
 const program = createProgram(processIo, localCommands, localClusterCommands)
 // Default to failure, in case the event loop drains while the command is still pending.

@@ -154,6 +154,7 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
   const output: Output = {
     format,
     write: stdout,
+    flush: async () => io.flushStdout?.(),
     warnings,
     sort: flags.sort ?? null,
     choice: flags.columns === undefined ? null : columnChoiceOf(command, flags.columns, format),

@@ -186,13 +186,14 @@ async function isReservedIn(client: Client, row: Api.Reservation, vrf: string): 
   return !('state' in answer) && answer.some(({ resource }) => resource === row.id)
 }
 
-export async function findRanges(
-  client: Client,
-  { network, vrf }: Scope,
-): Promise<readonly Api.Range[]> {
-  const filter =
-    network === undefined ? { vrf } : { network_id: await resolveNetworkId(client, network, vrf) }
-  return client.fetchAllPages('/api/v1/ranges', filter)
+export async function rangeFilterOf(client: Client, { network, vrf }: Scope) {
+  return network === undefined
+    ? { vrf }
+    : { network_id: await resolveNetworkId(client, network, vrf) }
+}
+
+export async function findRanges(client: Client, scope: Scope): Promise<readonly Api.Range[]> {
+  return client.fetchAllPages('/api/v1/ranges', await rangeFilterOf(client, scope))
 }
 
 /** @param name its id, its name, its first address or `first-last` @throws RefusedError unless exactly one matches */

@@ -2,6 +2,7 @@
 // can be retried on another server if the connection breaks.
 import { escapeControls } from '../lib/index.js'
 import { describeTimeout, IdleTimeout } from './idle-timeout.js'
+import { parseLossless } from './parse-lossless.js'
 import { describeProxyError } from './proxy-error.js'
 import { describeConnectionError, type HttpAnswer, mayHaveArrived, send } from './request.js'
 import { readTokenFile } from './token-file.js'
@@ -150,17 +151,20 @@ export class Client {
     }
   }
 
-  /** Like `call`, but for any path, and also returns the status and the IPAM-Revision and Link headers. */
+  /**
+   * Like `call`, but for any path, and also returns the status and the IPAM-Revision and Link headers.
+   * @param read consumes the body of a successful response; by default, it is parsed as a whole
+   */
   async callWithHeaders<Body = unknown>(
     request: ApiRequest,
+    read?: (body: Stream['body']) => Promise<Body>,
   ): Promise<{ answer: Body; status: number; revision: number; link: string }> {
     const timeoutMs = request.timeoutMs ?? this.#options.timeoutMs
     const idleMs = this.#options.idleTimeoutMs ?? timeoutMs ?? TIMEOUT_MS
     const response = await this.#send(request, () => new IdleTimeout(idleMs, timeoutMs))
-    const text = await textOf(response)
-    if (response.status >= 300) throw refusedError(request, response, text)
+    if (response.status >= 300) throw refusedError(request, response, await textOf(response))
     const revision = Number(response.headers['ipam-revision'] ?? 0)
-    const answer = text === '' ? undefined : await parseLossless(text)
+    const answer = await (read === undefined ? jsonOf(response) : read(response.body))
     const { onWarning } = this.#options
     // In the body of a read, `warnings` is data. A read that previews a change sends its warnings in the header.
     const written = request.method === 'GET' ? undefined : answer
@@ -179,22 +183,30 @@ export class Client {
     filters?: Filters<P>,
     params: ApiRequest['params'] = {},
   ): Promise<Answer<'GET', P>> {
-    const rows: unknown[] = []
+    const pages: unknown[] = await Array.fromAsync(this.fetchPages(path, filters, params))
+    return pages.flat() as Answer<'GET', P>
+  }
+
+  /** Like `fetchAllPages`, but yields one page at a time. */
+  async *fetchPages<P extends ListPath>(
+    path: P,
+    filters?: Filters<P>,
+    params: ApiRequest['params'] = {},
+  ): AsyncGenerator<Answer<'GET', P>> {
     for (let next: ApiRequest['query'] | null = { limit: PAGE_ROWS }; next !== null;) {
       const query: NonNullable<ApiRequest['query']> = {
         ...(filters as ApiRequest['query']),
         ...next,
       }
-      const { answer, link } = await this.callWithHeaders<unknown[]>({
+      const { answer, link } = await this.callWithHeaders<Answer<'GET', P>>({
         method: 'GET',
         path,
         params,
         query,
       })
-      rows.push(...answer)
+      yield answer
       next = nextPageQuery(link)
     }
-    return rows as Answer<'GET', P>
   }
 
   /** Returns the response as a stream. @throws RefusedError, UnreachableError */
@@ -290,28 +302,9 @@ function warningsOf({ headers }: Response, answer: unknown): readonly Api.Warnin
   return Array.isArray(warnings) ? warnings.filter(one => typeof one?.message === 'string') : []
 }
 
-/** Detects integers that JSON.parse would round. A false match inside a string only costs time. */
-const LONG_INTEGER = /[:[,]\s*-?\d{16}/
-
-async function parseLossless(text: string): Promise<unknown> {
-  if (!LONG_INTEGER.test(text)) return JSON.parse(text)
-  const { parse } = await import('lossless-json')
-  return parse(text, withoutExactTexts, { parseNumber: exactNumber })
-}
-
-/** `size_exact` is for parsers that round `size`. Beside a bigint it would only repeat it. */
-function withoutExactTexts(_key: string, value: unknown): unknown {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value
-  const fields = value as { [name: string]: unknown }
-  for (const [name, count] of Object.entries(fields))
-    if (typeof count === 'bigint' && fields[`${name}_exact`] === String(count))
-      delete fields[`${name}_exact`]
-  return fields
-}
-
-function exactNumber(text: string): number | bigint {
-  const value = Number(text)
-  return /^-?\d+$/.test(text) && !Number.isSafeInteger(value) ? BigInt(text) : value
+async function jsonOf(response: Response): Promise<unknown> {
+  const text = await textOf(response)
+  return text === '' ? undefined : parseLossless(text)
 }
 
 /** @throws UnreachableError if the response is cut short */

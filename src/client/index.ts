@@ -11,4 +11,5 @@ export {
   UnreachableError,
 } from './client.js'
 export { describeTimeout, IdleTimeout } from './idle-timeout.js'
+export { parseLossless } from './parse-lossless.js'
 export { describeConnectionError, send } from './request.js'

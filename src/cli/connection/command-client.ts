@@ -4,6 +4,7 @@ import {
   Client,
   type ClientOptions,
   RefusedError,
+  type Stream,
   UnreachableError,
 } from '../../client/index.js'
 import { plainRefusal } from '../output/plain-refusal.js'
@@ -20,6 +21,8 @@ export type Habits = {
   readonly onOldData: ((server: string) => void) | null
 }
 
+type BodyReader<Body> = (body: Stream['body']) => Promise<Body>
+
 /** An election takes less. A person should not wait a node's full ten seconds to hear that there is no majority. */
 const LEADER_WAIT_SECONDS = 3
 /** With these, a node that has a leader says that it ran out of time, so the read is repeated with the full timeout. */
@@ -35,9 +38,11 @@ export class CommandClient extends Client {
     this.#habits = habits
   }
 
-  override async callWithHeaders<Body = unknown>(request: ApiRequest) {
+  override async callWithHeaders<Body = unknown>(request: ApiRequest, read?: BodyReader<Body>) {
     const mayBeOld = this.#habits.onOldData !== null && request.method === 'GET'
-    const call = mayBeOld ? this.#read<Body>(request) : super.callWithHeaders<Body>(request)
+    const call = mayBeOld
+      ? this.#read<Body>(request, read)
+      : super.callWithHeaders<Body>(request, read)
     const result = await call.catch(error => {
       const { advice, rewordsErrors } = this.#habits
       if (error instanceof RefusedError && rewordsErrors) throw plainRefusal(error)
@@ -51,28 +56,31 @@ export class CommandClient extends Client {
     return result
   }
 
-  async #read<Body>(request: ApiRequest) {
+  async #read<Body>(request: ApiRequest, read?: BodyReader<Body>) {
     if (!this.#readsOldData) {
       try {
         const impatient = { requestTimeoutSeconds: LEADER_WAIT_SECONDS, ...request }
-        return await super.callWithHeaders<Body>(impatient)
+        return await super.callWithHeaders<Body>(impatient, read)
       } catch (error) {
         const reason = error instanceof RefusedError ? error.reason : null
-        if (OUT_OF_TIME_REASONS.includes(reason)) return super.callWithHeaders<Body>(request)
+        if (OUT_OF_TIME_REASONS.includes(reason)) return super.callWithHeaders<Body>(request, read)
         if (reason !== 'no-leader') throw error
       }
       this.#readsOldData = true
       this.#habits.onOldData?.(this.server)
     }
     try {
-      return await super.callWithHeaders<Body>({
-        ...request,
-        query: { ...request.query, level: 'none' },
-      })
+      return await super.callWithHeaders<Body>(
+        {
+          ...request,
+          query: { ...request.query, level: 'none' },
+        },
+        read,
+      )
     } catch (error) {
       // Not every route takes a read level.
       if (unknownParameterOf(error) !== 'level') throw error
-      return super.callWithHeaders<Body>(request)
+      return super.callWithHeaders<Body>(request, read)
     }
   }
 }

@@ -9,6 +9,12 @@ export {
   verdictOnStream,
 } from './trial-restore.js'
 
+/** Loads `node:v8` only now, as that would slow down the start of every command. */
+export async function keepHeapSmall(): Promise<void> {
+  const heap = await import('./tune-heap.js')
+  heap.keepHeapSmall()
+}
+
 export const localCommands: readonly CommandEntry[] = [
   {
     name: 'serve',

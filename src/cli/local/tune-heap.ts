@@ -1,4 +1,4 @@
-// Sizes a node's JavaScript heap. It sets no limit on the data, only on the garbage that may pile up between
+// Sizes the JavaScript heap of a node, or of a command that handles much data. It sets no limit on the data, only on the garbage that may pile up between
 // two collections.
 //
 // The heap's sizes can be set only on Node's command line, which is not ours in a clone or under npm. The flags here
@@ -43,6 +43,11 @@ export function limitYoungGeneration(isBusy: () => boolean): void {
   }
   new PerformanceObserver(steerGrowth).observe({ type: 'gc' })
   steerGrowth()
+}
+
+/** For a command that holds little but creates much garbage, for which V8 would grow the heap by 100 MB. */
+export function keepHeapSmall(): void {
+  setFlags('--semi-space-growth-factor=1 --heap-growing-percent=30')
 }
 
 function setFlags(flags: string): void {

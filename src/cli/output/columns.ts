@@ -2,6 +2,7 @@
 import type { Api } from '../../client/index.js'
 import { UsageError } from '../errors.js'
 import { type Column, type ColumnChoice, hasTitle } from './output.js'
+import type { Rows } from './spool.js'
 
 const DETAILS = ['tags', 'custom_fields'] as const
 
@@ -81,14 +82,11 @@ const OCCASIONAL_FIELDS: Readonly<Record<string, readonly string[]>> = {
  */
 export function chooseColumns<Row extends object>(
   { names, command }: ColumnChoice,
-  rows: readonly Row[],
+  rows: Rows<Row>,
   preferred: readonly Column<Row>[] = [],
 ): Column<Row>[] {
-  const fields = new Set(rows.flatMap(row => Object.keys(row)))
-  const columns = [
-    ...preferred,
-    ...[...fields, ...(OCCASIONAL_FIELDS[command] ?? [])].map(fieldColumn),
-  ]
+  const fields = [...fieldsOf(rows), ...(OCCASIONAL_FIELDS[command] ?? [])]
+  const columns = [...preferred, ...fields.map(fieldColumn)]
   return names.map(name => {
     const column = columns.find(column => hasTitle(column, name))
     if (column !== undefined) return { ...column, optional: false }
@@ -96,6 +94,13 @@ export function chooseColumns<Row extends object>(
     const known = new Set(columns.map(({ title }) => title.toLowerCase()))
     throw new UsageError(`there is no column ${name}; choose from: ${[...known].join(', ')}`)
   })
+}
+
+/** The fields that any row has, in the order of their first appearance. */
+export function fieldsOf(rows: Rows<object>): Set<string> {
+  const fields = new Set<string>()
+  for (const row of rows) for (const field of Object.keys(row)) fields.add(field)
+  return fields
 }
 
 function fieldColumn(field: string): Column<object> {

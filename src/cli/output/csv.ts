@@ -2,8 +2,9 @@
 import { type Options, stringify } from 'csv-stringify/sync'
 import { stringify as stringifyJson } from 'lossless-json'
 import { escapeControls } from '../../lib/index.js'
-import { chooseColumns } from './columns.js'
+import { chooseColumns, fieldsOf } from './columns.js'
 import type { ColumnChoice } from './output.js'
+import { batchesOf, mapRows, type Rows, Spool } from './spool.js'
 
 type Row = { readonly [field: string]: unknown }
 
@@ -34,15 +35,25 @@ function nestedText(value: object): string {
 }
 
 /** @throws UsageError if a chosen column is unknown */
-export function csvOf(answers: readonly object[], choice: ColumnChoice | null): string {
-  const rows = (answers as readonly Row[]).map(withFigures)
+export function* csvPieces(answers: Rows<object>, choice: ColumnChoice | null): Generator<string> {
+  const rows = mapRows(answers as Rows<Row>, withFigures)
   const header =
     choice === null
-      ? [...new Set([...answers, ...rows].flatMap(Object.keys))]
+      ? [...fieldsOf(answers).union(fieldsOf(rows))]
       : chooseColumns(choice, rows).map(({ title }) => title)
-  const cells = rows.map(row => header.map(field => row[field]))
-  const text = header.length === 0 ? '\n' : stringify([header, ...cells], CELL_OPTIONS)
-  return NOT_ASCII.test(text) ? BYTE_ORDER_MARK + text : text
+  if (header.length === 0) return yield '\n'
+  // The byte order mark comes first, but depends on all of the text.
+  const pieces = new Spool<string>({ blockRows: 1 })
+  let isAscii = true
+  const addLines = (lines: unknown[][]): void => {
+    const text = stringify(lines, CELL_OPTIONS)
+    isAscii &&= !NOT_ASCII.test(text)
+    pieces.add([text])
+  }
+  addLines([header])
+  for (const batch of batchesOf(rows)) addLines(batch.map(row => header.map(field => row[field])))
+  if (!isAscii) yield BYTE_ORDER_MARK
+  yield* pieces
 }
 
 /** One row of a stream, with every cell in quotes. */

@@ -2,6 +2,7 @@
 import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { readNetwork } from '../names.js'
 import { type Column, isHumanReadable, type Output } from './output.js'
+import { batchesOf, type Rows } from './spool.js'
 
 /** Beyond this many networks, it is faster to list them than to ask for each. */
 const SINGLE_READS_MAX = 20
@@ -9,15 +10,17 @@ const SINGLE_READS_MAX = 20
 const IDS_PER_REQUEST = 200
 
 type Row = { readonly network_id: string | null }
+type Place = Pick<Api.Network, 'cidr' | 'vrf'> & { readonly outside: boolean }
 export type NetworkColumns = { readonly network: Column<Row>; readonly vrf: Column<Row> }
 
 export async function readNetworkColumns(
   { client, output }: { readonly client: Client; readonly output: Output },
-  rows: readonly Row[],
+  rows: Rows<Row>,
 ): Promise<NetworkColumns> {
   const isNeeded = isHumanReadable(output) || /vrf/i.test(output.sort ?? '')
-  const ids = new Set(isNeeded ? rows.flatMap(row => row.network_id ?? []) : [])
-  const networks = await readNetworks(client, ids)
+  const ids = new Set(isNeeded ? Iterator.from(rows).map(row => row.network_id) : [])
+  const networks = await readNetworkPlaces(client, ids)
+  const vrfs = new Set(ids.values().map(id => networks.get(id)?.vrf))
   const vrfOf = (row: Row) => networks.get(row.network_id)?.vrf
   const cidrOf = ({ network_id: id }: Row) => {
     const network = networks.get(id)
@@ -25,8 +28,21 @@ export async function readNetworkColumns(
   }
   return {
     network: { title: 'NETWORK', value: cidrOf, optional: true },
-    vrf: { title: 'VRF', value: vrfOf, optional: new Set(rows.map(vrfOf)).size === 1 },
+    vrf: { title: 'VRF', value: vrfOf, optional: vrfs.size === 1 },
   }
+}
+
+/** Like `readNetworks`, but keeps only what a list needs, as its rows may lie in thousands of networks. */
+export async function readNetworkPlaces(
+  client: Client,
+  ids: ReadonlySet<string | null>,
+): Promise<ReadonlyMap<string | null, Place>> {
+  const places = new Map<string, Place>()
+  const known = [...ids].filter(id => id !== null)
+  for (const batch of batchesOf(known, IDS_PER_REQUEST))
+    for (const { id, cidr, vrf, outside } of (await readNetworks(client, new Set(batch))).values())
+      places.set(id, { cidr, vrf, outside: Boolean(outside) })
+  return places
 }
 
 /** Leaves out those that were deleted, or are hidden from the caller. */

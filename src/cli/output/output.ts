@@ -1,5 +1,6 @@
 // Output formatting: tables and text for humans; JSON, YAML and CSV for scripts.
 import { escapeControls } from '../../lib/index.js'
+import { batchesOf, type Rows } from './spool.js'
 import type { Paint } from './terminal.js'
 import type { WarningPrinter } from './warnings.js'
 
@@ -36,6 +37,8 @@ export type ColumnChoice = {
 export type Output = {
   readonly format: Format
   readonly write: (text: string) => void
+  /** Resolves once the reader has taken what was written. */
+  readonly flush: () => Promise<void>
   readonly warnings: WarningPrinter
   /** Fields to sort by, `-` for descending; null = the server's order. */
   readonly sort: string | null
@@ -55,12 +58,13 @@ export async function show<Answer>(
   formatText: (answer: Answer) => string,
 ): Promise<void> {
   if (isHumanReadable(output)) output.write(`${formatText(answer)}\n`)
-  else output.write(await machineText(output, answer, [answer].flat() as object[]))
+  else if (output.format === 'csv') await writeCsv(output, [answer].flat() as object[])
+  else output.write(await documentText(output, answer))
 }
 
 export type List<Answer, Row> = {
   readonly answer: Answer
-  readonly rows: readonly Row[]
+  readonly rows: Rows<Row>
   /** The response field that holds the rows; absent if the response is a bare array. */
   readonly rowsField?: string
   readonly columns: readonly Column<Row>[]
@@ -68,34 +72,49 @@ export type List<Answer, Row> = {
   readonly emptyText: string
 }
 
-/** Prints a list in the requested format and order. */
+/** Prints a list in the requested format and order, a few rows at a time. */
 export async function showList<Answer, Row extends object>(
   output: Output,
   { answer, rows, rowsField, columns, emptyText }: List<Answer, Row>,
 ): Promise<void> {
   const { format, sort, choice } = output
   const sorted = sort === null ? rows : (await import('./sorting.js')).sortRows(rows, sort, columns)
-  if (isHumanReadable(output)) {
-    const shown =
-      choice === null
-        ? columns.filter(column => (!column.wide || format === 'wide') && !isUnused(column, rows))
-        : (await import('./columns.js'))
-            .chooseColumns(choice, rows, columns)
-            .map(column => ({ ...column, title: column.title.toUpperCase() }))
-    const text =
-      rows.length === 0
-        ? emptyText
-        : await (await import('./table.js')).table(shown, sorted, output)
-    output.write(`${text}\n`)
-    if (rows.length === 0) await output.onEmptyTable?.()
-    return
+  if (format === 'csv') return writeCsv(output, sorted)
+  if (!isHumanReadable(output)) {
+    const answerWith = (some: readonly unknown[]): unknown =>
+      rowsField === undefined ? some : { ...answer, [rowsField]: some }
+    return writePieces(output, documentPieces(output, sorted, answerWith))
   }
-  const sortedAnswer = rowsField === undefined ? sorted : { ...answer, [rowsField]: sorted }
-  output.write(await machineText(output, sortedAnswer, sorted))
+  if (rows.length === 0) {
+    output.write(`${emptyText}\n`)
+    return output.onEmptyTable?.()
+  }
+  const shown =
+    choice === null
+      ? columns.filter(column => (!column.wide || format === 'wide') && !isUnused(column, rows))
+      : (await import('./columns.js'))
+          .chooseColumns(choice, rows, columns)
+          .map(column => ({ ...column, title: column.title.toUpperCase() }))
+  await writePieces(output, (await import('./table.js')).tablePieces(shown, sorted, output))
 }
 
-function isUnused<Row>({ sparse, value }: Column<Row>, rows: readonly Row[]): boolean {
-  return sparse === true && rows.every(row => formatCell(value(row)) === '-')
+function isUnused<Row>({ sparse, value }: Column<Row>, rows: Rows<Row>): boolean {
+  return sparse === true && Iterator.from(rows).every(row => formatCell(value(row)) === '-')
+}
+
+async function writeCsv(output: Output, rows: Rows<object>): Promise<void> {
+  await writePieces(output, (await import('./csv.js')).csvPieces(rows, output.choice))
+}
+
+/** Waits for the reader after each piece, so that the text does not pile up in front of a slow one. */
+async function writePieces(
+  { write, flush }: Output,
+  pieces: Iterable<string> | AsyncIterable<string>,
+): Promise<void> {
+  for await (const piece of pieces) {
+    write(piece)
+    await flush()
+  }
 }
 
 /** One `name: value` line per field. */
@@ -126,15 +145,34 @@ function bigintReplacer(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? value.toString() : value
 }
 
-/** JSON and YAML show the whole response; CSV shows only `rows`. */
-async function machineText(
-  { format, choice }: Output,
-  answer: unknown,
-  rows: readonly object[],
-): Promise<string> {
+/** JSON and YAML show the whole response. */
+async function documentText({ format }: Output, answer: unknown): Promise<string> {
   if (format === 'yaml') return (await import('yaml')).stringify(answer)
-  if (format === 'csv') return (await import('./csv.js')).csvOf(rows, choice)
   return `${await jsonText(answer)}\n`
+}
+
+/**
+ * The text of `documentText` for a whole list. Each batch is formatted inside the response, which gives it its
+ * indentation, and is then cut out of it. A placeholder row shows where to cut.
+ */
+async function* documentPieces(
+  output: Output,
+  rows: Rows<object>,
+  answerWith: (rows: readonly unknown[]) => unknown,
+): AsyncGenerator<string> {
+  if (rows.length === 0) return yield await documentText(output, answerWith([]))
+  const placeholder = crypto.randomUUID()
+  const frame = await documentText(output, answerWith([placeholder]))
+  const position = frame.indexOf(placeholder)
+  const head = frame.slice(0, frame.lastIndexOf('\n', position) + 1)
+  const tail = frame.slice(frame.indexOf('\n', position))
+  let lead = head
+  for (const batch of batchesOf(rows)) {
+    const text = await documentText(output, answerWith(batch))
+    yield lead + text.slice(head.length, -tail.length)
+    lead = output.format === 'yaml' ? '\n' : ',\n'
+  }
+  yield tail
 }
 
 /** JSON.stringify throws on bigint; lossless-json is slow to load, so it is only the fallback. */

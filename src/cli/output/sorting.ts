@@ -1,35 +1,85 @@
 // --sort: orders rows by their fields, comparing addresses numerically.
 
+import { Heap } from 'heap-js'
 import { UsageError } from '../errors.js'
+import { fieldsOf } from './columns.js'
 import { type Column, hasTitle } from './output.js'
+import { batchesOf, type Rows, Spool } from './spool.js'
+
+/** A longer list is sorted in runs of this many rows, which are then merged. */
+const RUN_ROWS = 2000
+/** The merge holds one block of every run. */
+const RUN_BLOCK_ROWS = 20
+
+/** A number stays one, and anything else becomes its natural sort key. null is a missing value. */
+type SortValue = number | bigint | string | null
+type Keyed<Row, Key> = readonly [key: Key, row: Row]
 
 /** @param sortSpec response fields or column titles, e.g. `hostname` or `-allocated_at,ip` @throws UsageError */
 export function sortRows<Row extends object>(
-  rows: readonly Row[],
+  rows: Rows<Row>,
   sortSpec: string,
   columns: readonly Column<Row>[],
-): readonly Row[] {
-  const keys = sortSpec.split(',').map(word => parseSortKey(word.trim(), rows, columns))
-  return [...rows].sort((left, right) => {
-    for (const { read, sign } of keys) {
-      const order = compare(read(left), read(right), sign)
+): Rows<Row> {
+  if (rows.length === 0) return rows
+  const fields = fieldsOf(rows)
+  const keys = sortSpec.split(',').map(word => parseSortKey(word.trim(), fields, columns))
+  const valuesOf = (row: Row): SortValue[] => keys.map(({ read }) => sortValueOf(read(row)))
+  return sortByKey(rows, valuesOf, (left, right) => {
+    for (const [index, { sign }] of keys.entries()) {
+      const order = compare(left[index] ?? null, right[index] ?? null, sign)
       if (order !== 0) return order
     }
     return 0
   })
 }
 
+/** A stable sort that never holds more than one run of the rows in memory. */
+export function sortByKey<Row, Key>(
+  rows: Rows<Row>,
+  keyOf: (row: Row) => Key,
+  compareKeys: (left: Key, right: Key) => number,
+): Rows<Row> {
+  const runs: Iterator<Keyed<Row, Key>>[] = []
+  for (const batch of batchesOf(rows, RUN_ROWS)) {
+    const run = batch
+      .map((row): Keyed<Row, Key> => [keyOf(row), row])
+      .sort(([left], [right]) => compareKeys(left, right))
+    if (rows.length <= RUN_ROWS) return run.map(([, row]) => row)
+    runs.push(new Spool<Keyed<Row, Key>>({ blockRows: RUN_BLOCK_ROWS }).add(run)[Symbol.iterator]())
+  }
+  return new Spool<Row>().add(merge(runs, compareKeys))
+}
+
+/** Among equal rows, those of an earlier run come first. */
+function* merge<Row, Key>(
+  runs: readonly Iterator<Keyed<Row, Key>>[],
+  compareKeys: (left: Key, right: Key) => number,
+): Generator<Row> {
+  const heads = new Heap<{ readonly key: Key; readonly row: Row; readonly run: number }>(
+    (left, right) => compareKeys(left.key, right.key) || left.run - right.run,
+  )
+  const advance = (run: number): void => {
+    const next = runs[run]?.next()
+    if (next?.done === false) heads.push({ key: next.value[0], row: next.value[1], run })
+  }
+  for (const run of runs.keys()) advance(run)
+  for (let head = heads.pop(); head !== undefined; head = heads.pop()) {
+    yield head.row
+    advance(head.run)
+  }
+}
+
 function parseSortKey<Row extends object>(
   word: string,
-  rows: readonly Row[],
+  fields: ReadonlySet<string>,
   columns: readonly Column<Row>[],
 ) {
   const sign = word.startsWith('-') ? -1 : 1
   const name = word.replace(/^[-+]/, '')
   const column = columns.find(column => hasTitle(column, name))
-  const fields = new Set(rows.flatMap(row => Object.keys(row)))
   const isField = fields.has(name)
-  if (column === undefined && !isField && rows.length > 0) {
+  if (column === undefined && !isField) {
     const known = [...new Set([...columns.map(({ title }) => title.toLowerCase()), ...fields])]
     throw new UsageError(`cannot sort by ${name}; choose from: ${known.join(', ')}`)
   }
@@ -38,13 +88,20 @@ function parseSortKey<Row extends object>(
   return { read, sign }
 }
 
+function sortValueOf(value: unknown): SortValue {
+  if (value === '' || value == null) return null
+  return isNumber(value) ? value : naturalSortKey(String(value))
+}
+
 /** Missing values come last in both directions. */
-function compare(left: unknown, right: unknown, sign: number): number {
-  const [a, b] = [left, right].map(value => (value === '' || value == null ? null : value))
+function compare(a: SortValue, b: SortValue, sign: number): number {
   if (a === null || b === null) return a === b ? 0 : a === null ? 1 : -1
-  if (isNumber(a) && isNumber(b)) return a < b ? -sign : a > b ? sign : 0
-  const [leftKey, rightKey] = [naturalSortKey(String(a)), naturalSortKey(String(b))]
-  return leftKey < rightKey ? -sign : leftKey > rightKey ? sign : 0
+  if (isNumber(a) !== isNumber(b)) return compare(asText(a), asText(b), sign)
+  return a < b ? -sign : a > b ? sign : 0
+}
+
+function asText(value: number | bigint | string): string {
+  return isNumber(value) ? naturalSortKey(String(value)) : value
 }
 
 function isNumber(value: unknown): value is number | bigint {

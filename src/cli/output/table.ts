@@ -1,6 +1,7 @@
 // Aligned tables, each column as wide as its widest cell. In a narrow terminal, long text is truncated rather than
 // wrapped, and optional columns are dropped.
 import { type Column, formatCell, type Output } from './output.js'
+import { batchesOf, type Rows } from './spool.js'
 
 const GAP = '  '
 /** Text truncated to less than this would be meaningless. */
@@ -18,39 +19,55 @@ const ascii: Measure = {
   truncate: (text, width) => (text.length <= width ? text : `${text.slice(0, width - 1)}…`),
 }
 
+type Look = Pick<Output, 'columns' | 'paint'>
+
 export async function table<Row>(
   columns: readonly Column<Row>[],
   rows: readonly Row[],
-  { columns: terminalWidth, paint }: Pick<Output, 'columns' | 'paint'>,
+  look: Look,
 ): Promise<string> {
-  const cells = [
-    columns.map(column => column.title),
-    ...rows.map(row => columns.map(column => formatCell(column.value(row)))),
-  ]
-  const { width, truncate } = await measureFor(cells)
-  const widest = columns.map((_, index) =>
-    cells.reduce((maxWidth, line) => Math.max(maxWidth, width(line[index] ?? '')), 0),
-  )
-  if (terminalWidth !== null && minimumWidth(widest, columns) > terminalWidth) {
+  return (await Array.fromAsync(tablePieces(columns, rows, look))).join('').slice(0, -1)
+}
+
+/** Reads the rows twice: once to measure the columns, and once to yield their lines, a few at a time. */
+export async function* tablePieces<Row>(
+  allColumns: readonly Column<Row>[],
+  rows: Rows<Row>,
+  { columns: terminalWidth, paint }: Look,
+): AsyncGenerator<string> {
+  const columns = [...allColumns]
+  const cellsOf = (row: Row): string[] => columns.map(column => formatCell(column.value(row)))
+  const widest = columns.map(() => 0)
+  let measure = ascii
+  const widen = async (lines: readonly (readonly string[])[]): Promise<void> => {
+    if (measure === ascii) measure = await measureFor(lines)
+    for (const line of lines)
+      for (const [index, cell] of line.entries())
+        widest[index] = Math.max(widest[index] ?? 0, measure.width(cell))
+  }
+  await widen([columns.map(column => column.title)])
+  for (const batch of batchesOf(rows)) await widen(batch.map(cellsOf))
+  while (terminalWidth !== null && minimumWidth(widest, columns) > terminalWidth) {
     const droppedIndex = columns.findLastIndex(column => column.optional)
-    if (droppedIndex >= 0)
-      return table(columns.toSpliced(droppedIndex, 1), rows, { columns: terminalWidth, paint })
+    if (droppedIndex < 0) break
+    columns.splice(droppedIndex, 1)
+    widest.splice(droppedIndex, 1)
   }
   const widths = terminalWidth === null ? widest : fitWidths(widest, columns, terminalWidth)
-  return cells
-    .map((line, row) => {
-      const padded = line.slice(0, widths.length).map((cell, index) => {
-        const shown = truncate(cell, widths[index] ?? 0)
-        const colour = row === 0 ? 'strong' : columns[index]?.colour?.(rows[row - 1] as Row)
-        const painted = colour == null ? shown : paint[colour](shown)
-        const isLast = index === widths.length - 1
-        return isLast
-          ? painted
-          : painted + ' '.repeat(Math.max(0, (widths[index] ?? 0) - width(shown)))
-      })
-      return padded.join(GAP).trimEnd()
+  /** @param row null for the titles */
+  const lineOf = (cells: readonly string[], row: Row | null): string => {
+    const padded = widths.map((width, index) => {
+      const shown = measure.truncate(cells[index] ?? '', width)
+      const colour = row === null ? 'strong' : columns[index]?.colour?.(row)
+      const painted = colour == null ? shown : paint[colour](shown)
+      const isLast = index === widths.length - 1
+      return isLast ? painted : painted + ' '.repeat(Math.max(0, width - measure.width(shown)))
     })
-    .join('\n')
+    return `${padded.join(GAP).trimEnd()}\n`
+  }
+  const titles = columns.map(column => column.title)
+  yield lineOf(titles, null)
+  for (const batch of batchesOf(rows)) yield batch.map(row => lineOf(cellsOf(row), row)).join('')
 }
 
 /** The table's width with every free-text column (`column.text`) truncated to the minimum. */

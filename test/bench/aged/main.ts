@@ -1,9 +1,10 @@
-// npm run bench -- aged [restore] [compare] [disk] [pages] [memory]: one live plan with a short and a long history.
+// npm run bench -- aged [restore] [compare] [disk] [pages] [memory] [lists]: one live plan with a short and a long history.
 //   restore  CPU time and peak memory of `ipam restore`
 //   compare  CPU time of a state comparison, and how soon it finds a changed byte in the oldest history
 //   disk     the data directory before and after nine tenths of the shorter history are pruned
 //   pages    CPU time for a page of actions, as an admin and as team members, also after a large import
 //   memory   peak memory while the company of AGED_SITES sites runs and is backed up; it reads COMPANY_DATA
+//   lists    peak memory of the command line's whole lists, once that company has 100,000 hosts
 // Environment (defaults): AGED_CHANGES (500000,5000000); AGED_SITES (50); AGED_DATA, a directory in which the
 // generated data is kept for later runs; AGED_ONLY (small,large,older), which selects the runs of each part.
 // IPAM_OLDER_PROGRAM adds release 1.4.0, with the shorter history. Generate AGED_DATA with it, or it cannot open the data.
@@ -17,10 +18,11 @@ import { measureComparison } from './comparison.js'
 import { printTarget, type Run } from './costs.js'
 import { measurePruning } from './disk.js'
 import { Histories } from './histories.js'
+import { measureListMemory } from './list-memory.js'
 import { measurePages } from './pages.js'
 import { measureRestore } from './restore.js'
 
-const ALL_PARTS = ['restore', 'compare', 'disk', 'pages', 'memory']
+const ALL_PARTS = ['restore', 'compare', 'disk', 'pages', 'memory', 'lists']
 const PARTS = process.argv.length > 2 ? process.argv.slice(2) : ALL_PARTS
 if (PARTS.some(part => !ALL_PARTS.includes(part))) throw new Error(`The parts are ${ALL_PARTS}`)
 const SITES = Number(process.env.AGED_SITES ?? 50)
@@ -80,6 +82,7 @@ if (PARTS.includes('memory')) {
       return measureCompanyMemory(build, SITES)
     })
 }
+if (PARTS.includes('lists')) await measureListMemory(SITES)
 
 /** @returns null if that run is not selected */
 async function measure<T>(

@@ -1,13 +1,16 @@
 // Tests --columns, and the cells of CSV.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { csvLine, csvOf } from '../../../src/cli/output/csv.js'
+import { csvLine, csvPieces } from '../../../src/cli/output/csv.js'
 import { formatCell } from '../../../src/cli/output/output.js'
 import { startHarness } from '../../http/harness.js'
 import { PASSWORD, startOffice } from '../../http/subnet/office.js'
 import { ipam } from '../../support/command-line.js'
 import { startImportServer } from '../../support/import-server.js'
 import { t } from '../../support/tap.js'
+
+const csvOf = (rows: readonly object[], choice: null): string =>
+  [...csvPieces(rows, choice)].join('')
 
 t.test('--columns picks and orders the columns of CSV and of tables', async t => {
   const harness = await startHarness(t, {}, '10.0.0.0/24')

@@ -13,6 +13,7 @@ import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '.
 import { UsageError } from '../../errors.js'
 import { named } from '../../named-argument.js'
 import { type Column, formatCell, isHumanReadable, show, showList } from '../../output/output.js'
+import { spoolPages } from '../../output/spool.js'
 import { wholeNumber } from '../../parse.js'
 import { restOfSite } from './grant-site.js'
 import { levelOption, parseScope, SCOPE_HELP, scopeText } from './scopes.js'
@@ -106,12 +107,13 @@ function listCommand(io: ProcessIo): Command {
   return command.action(async (scope: Api.Scope | undefined, options: ListOptions) => {
     const { client, output } = contextOf(command, io)
     const { user, team, withoutNetwork } = options
-    const rows = await client.fetchAllPages(PATH, {
+    const pages = client.fetchPages(PATH, {
       user,
       team,
       ...scope,
       without_network: withoutNetwork,
     })
+    const rows = await spoolPages(pages)
     await showList(output, { answer: rows, rows, columns, emptyText: 'No grants found.' })
   })
 }

@@ -9,9 +9,11 @@ import { readNetwork, resolveNetworkId } from '../../names.js'
 import {
   type NetworkColumns,
   readNetworkColumns,
-  readNetworks,
+  readNetworkPlaces,
 } from '../../output/network-columns.js'
 import { type Column, showList } from '../../output/output.js'
+import { readList } from '../../output/read-list.js'
+import { type Rows, Spool, spoolPages } from '../../output/spool.js'
 import { localTime } from '../../output/times.js'
 import { nonEmpty } from '../../parse.js'
 import { nullIfValueRefused } from '../../refusal-kinds.js'
@@ -133,7 +135,10 @@ export function listCommand(io: ProcessIo): Command {
   })
 }
 
-async function findAllocations(client: Client, options: ListOptions): Promise<Api.Allocation[]> {
+async function findAllocations(
+  client: Client,
+  options: ListOptions,
+): Promise<Rows<Api.Allocation>> {
   const { network, vrf, ip, status } = options
   const id = network && (await resolveNetworkId(client, network, vrf))
   const wantsEnded = status !== undefined && status !== 'allocated'
@@ -152,28 +157,35 @@ async function findAllocations(client: Client, options: ListOptions): Promise<Ap
     vrf: ip === undefined ? undefined : vrf,
   }
   const { conflict, expiresBefore } = options
+  const isWanted = rowFilter(options)
+  let hasAny = false
+  const keeps = (row: Api.Allocation): boolean => {
+    hasAny = true
+    return isWanted(row)
+  }
   // The server cannot combine these two filters with a network, so rows of other networks are dropped here.
   const rows =
     conflict || expiresBefore
-      ? await client
-          .fetchAllPages(PATH, { ...host, ...labels, conflict, expires_before: expiresBefore })
-          .then(all => all.filter(row => !id || row.network_id === id))
-      : await readNarrowed(client, query, options)
+      ? await spoolPages(
+          client.fetchPages(PATH, { ...host, ...labels, conflict, expires_before: expiresBefore }),
+          row => (!id || row.network_id === id) && keeps(row),
+        )
+      : await readNarrowed(client, query, options, keeps)
   // This request fails if the network does not exist, which would otherwise look like an empty list.
-  if (rows.length === 0 && id) await readNetwork(client, id)
-  const wanted = rows.filter(rowFilter(options))
-  return vrf === undefined || id || ip ? wanted : onlyInVrf(client, wanted, vrf)
+  if (!hasAny && id) await readNetwork(client, id)
+  return vrf === undefined || id || ip ? rows : onlyInVrf(client, rows, vrf)
 }
 
-/** Adds the filters that only save work. The caller must apply them too, as they are dropped if refused or too slow. */
+/** Adds the filters that only save work. `keeps` must apply them too, as they are dropped if refused or too slow. */
 async function readNarrowed(
   client: Client,
   query: NonNullable<ApiRequest['query']>,
   { hostname, tag, vrf }: ListOptions,
-): Promise<readonly Api.Allocation[]> {
-  const read = async (filters: object): Promise<readonly Api.Allocation[]> => {
-    const request = { method: 'GET', path: PATH, query: { ...query, ...filters } } as const
-    return (await client.callWithHeaders<Api.Allocation[]>(request)).answer
+  keeps: (row: Api.Allocation) => boolean,
+): Promise<Rows<Api.Allocation>> {
+  const read = async (filters: object): Promise<Rows<Api.Allocation>> => {
+    const request = { path: PATH, query: { ...query, ...filters } }
+    return (await readList(client, request, { keeps })).rows
   }
   const filters = { hostname_contains: hostname, tag, vrf }
   // These filters search the current allocations of the whole plan, which costs more than reading one network.
@@ -190,20 +202,22 @@ async function readNarrowed(
 /** Keeps the rows that lie in a network of the VRF. @throws RefusedError if there is no such VRF */
 async function onlyInVrf(
   client: Client,
-  rows: readonly Api.Allocation[],
+  rows: Rows<Api.Allocation>,
   vrf: string,
-): Promise<Api.Allocation[]> {
+): Promise<Rows<Api.Allocation>> {
   const [first] = await client.call({
     method: 'GET',
     path: '/api/v1/networks',
     query: { vrf, limit: 1 },
   })
   if (first === undefined) return []
-  const networks = await readNetworks(client, new Set(rows.map(row => row.network_id)))
-  return rows.filter(row => {
+  const ids = new Set(Iterator.from(rows).map(row => row.network_id))
+  const networks = await readNetworkPlaces(client, ids)
+  const inVrf = Iterator.from(rows).filter(row => {
     const network = networks.get(row.network_id)
     return network?.vrf === first.vrf && !network.outside
   })
+  return new Spool<Api.Allocation>().add(inVrf)
 }
 
 function rowFilter({ hostname, tag, status }: ListOptions): (row: Api.Allocation) => boolean {

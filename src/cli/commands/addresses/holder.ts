@@ -9,6 +9,7 @@ import { findHost, isHostName, readAllocation } from '../../host-names.js'
 import { hostFilterOf, resolveNetworkId, type Scope } from '../../names.js'
 import { type NetworkColumns, readNetworkColumns } from '../../output/network-columns.js'
 import { type Column, show, showList } from '../../output/output.js'
+import { type Rows, Spool } from '../../output/spool.js'
 
 const PATH = '/api/v1/holders'
 
@@ -91,7 +92,7 @@ async function previewOf(
     ip === undefined
       ? null
       : await client.call({ method: 'GET', path: '/api/v1/allocations', query: { ip } })
-  const holders = (await readHolders(client, filter)).filter(
+  const holders = [...(await readHolders(client, filter))].filter(
     ({ id }) => atAddress?.some(allocation => allocation.id === id) ?? true,
   )
   const lines =
@@ -101,12 +102,12 @@ async function previewOf(
   return { answer: { holders }, lines }
 }
 
-async function readHolders(client: Client, filter: HolderFilter): Promise<Api.Holder[]> {
-  const rows: Api.Holder[] = []
+async function readHolders(client: Client, filter: HolderFilter): Promise<Rows<Api.Holder>> {
+  const rows = new Spool<Api.Holder>()
   let after: string | undefined
   do {
     const page = await client.call({ method: 'GET', path: PATH, query: { ...filter, after } })
-    rows.push(...page.holders)
+    rows.add(page.holders)
     after = page.next ?? undefined
   } while (after !== undefined)
   return rows

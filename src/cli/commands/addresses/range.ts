@@ -12,7 +12,7 @@ import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '.
 import { named } from '../../named-argument.js'
 import {
   findRange,
-  findRanges,
+  rangeFilterOf,
   rangeText,
   resolveAllocationId,
   resolveNetworkId,
@@ -20,6 +20,7 @@ import {
 } from '../../names.js'
 import { type NetworkColumns, readNetworkColumns } from '../../output/network-columns.js'
 import { type Column, show, showList } from '../../output/output.js'
+import { spoolPages } from '../../output/spool.js'
 import { addressSpan, textOrNull } from '../../parse.js'
 import { type DetailOptions, detailsOf, requireChange, withDetailOptions } from '../details.js'
 import { previewRangeEdit, withLeaseQuestion } from '../dhcp/dhcp-ranges.js'
@@ -84,7 +85,7 @@ function listCommand(io: ProcessIo): Command {
   const command = newCommand('list', 'list ranges with their utilisation')
   return command.action(async (scope: Scope) => {
     const { client, output } = contextOf(command, io)
-    const rows = await findRanges(client, scope)
+    const rows = await spoolPages(client.fetchPages(PATH, await rangeFilterOf(client, scope)))
     const columns = columnsOf(await readNetworkColumns({ client, output }, rows))
     await showList(output, { answer: rows, rows, columns, emptyText: 'No ranges found.' })
   })

@@ -6,29 +6,38 @@ import { UsageError } from '../../errors.js'
 import { readNetworks } from '../../output/network-columns.js'
 import { type Output, show } from '../../output/output.js'
 import { ipv6Digits } from '../../output/sorting.js'
+import { type Rows, Spool } from '../../output/spool.js'
 import { addressSpan, familyOf } from '../../parse.js'
 
 const PATH = '/api/v1/reservations'
 const IN_FLIGHT_MAX = 20
 
 type Span = { readonly first: string; readonly last: string }
+type Group = Record<keyof Span, Api.Reservation>
 
 /** Joins the rows of each mentioned range. A script may search piped output for an address, so that stays complete. */
 export function withRangesJoined(
   { format, columns, choice }: Output,
-  rows: readonly Api.Reservation[],
-): readonly Api.Reservation[] {
+  rows: Rows<Api.Reservation>,
+): Rows<Api.Reservation> {
   if (format !== 'table' || columns === null || choice !== null) return rows
-  const groups: { first: Api.Reservation; last: Api.Reservation }[] = []
-  for (const row of rows) {
-    const group = groups.at(-1)
-    const step = group && isSameMention(group.first, row) ? stepFrom(group, row) : null
-    if (group && step) group[step] = row
-    else groups.push({ first: row, last: row })
-  }
-  return groups.map(({ first, last }) =>
+  const joined = groupsOf(rows).map(({ first, last }) =>
     first === last ? first : { ...first, id: '', ip: `${first.ip}-${last.ip}` },
   )
+  return new Spool<Api.Reservation>().add(joined)
+}
+
+function* groupsOf(rows: Rows<Api.Reservation>): Generator<Group> {
+  let group: Group | undefined
+  for (const row of rows) {
+    const step = group && isSameMention(group.first, row) ? stepFrom(group, row) : null
+    if (group && step) group[step] = row
+    else {
+      if (group) yield group
+      group = { first: row, last: row }
+    }
+  }
+  if (group) yield group
 }
 
 function isSameMention(a: Api.Reservation, b: Api.Reservation): boolean {
@@ -37,10 +46,7 @@ function isSameMention(a: Api.Reservation, b: Api.Reservation): boolean {
 }
 
 /** The end of the group that the row extends. An undo brings reservations back in descending order. */
-function stepFrom(
-  { first, last }: Record<keyof Span, Api.Reservation>,
-  { ip }: Api.Reservation,
-): keyof Span | null {
+function stepFrom({ first, last }: Group, { ip }: Api.Reservation): keyof Span | null {
   if (numberOf(ip) === numberOf(last.ip) + 1n) return 'last'
   return numberOf(ip) === numberOf(first.ip) - 1n ? 'first' : null
 }

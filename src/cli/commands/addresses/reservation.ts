@@ -7,6 +7,7 @@ import { named } from '../../named-argument.js'
 import { resolveReservationId, type Scope } from '../../names.js'
 import { type NetworkColumns, readNetworkColumns } from '../../output/network-columns.js'
 import { type Column, show, showList } from '../../output/output.js'
+import { spoolPages } from '../../output/spool.js'
 import {
   type ExpiryOptions,
   type HostOptions,
@@ -68,7 +69,7 @@ function listCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('list')).description('list active reservations')
   return command.action(async () => {
     const { client, output } = contextOf(command, io)
-    const rows = await client.fetchAllPages(PATH)
+    const rows = await spoolPages(client.fetchPages(PATH))
     const columns = columnsOf(await readNetworkColumns({ client, output }, rows))
     await showList(output, {
       answer: rows,

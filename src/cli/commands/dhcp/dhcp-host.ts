@@ -6,6 +6,7 @@ import { CommandError, exitCodes } from '../../errors.js'
 import { named } from '../../named-argument.js'
 import { resolveAllocationId, resolveNetworkId, type Scope } from '../../names.js'
 import { type Column, formatCell, formatFields, show, showList } from '../../output/output.js'
+import { spoolPages } from '../../output/spool.js'
 import { gatheredList } from '../../parse.js'
 import { withNetworkArgument } from '../networks/network-argument.js'
 import {
@@ -71,7 +72,7 @@ export function hostsCommand(io: ProcessIo): Command {
   return command.action(async (name: string, { vrf }: Scope) => {
     const { client, output } = contextOf(command, io)
     const id = await resolveNetworkId(client, name, vrf)
-    const rows = await client.fetchAllPages('/api/v1/networks/{id}/dhcp/hosts', {}, { id })
+    const rows = await spoolPages(client.fetchPages('/api/v1/networks/{id}/dhcp/hosts', {}, { id }))
     const emptyText = 'No address has its own settings or further MACs.'
     await showList(output, { answer: rows, rows, columns, emptyText })
   })

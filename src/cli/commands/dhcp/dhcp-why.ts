@@ -44,7 +44,7 @@ export function whyCommand(io: ProcessIo): Command {
     // No table, which would cut the sentences short.
     if (isHumanReadable(output) && output.choice === null) {
       const sorted = output.sort === null ? rows : sortRows(rows, output.sort, [])
-      output.write(`${sorted.map(textOf).join('\n') || emptyText}\n`)
+      output.write(`${Array.from(sorted, row => textOf(row)).join('\n') || emptyText}\n`)
     } else await showList(output, { answer, rows, rowsField: 'decisions', columns: [], emptyText })
     if (rows.length === limit)
       io.stderr(`These are the latest ${limit}; --limit shows any earlier ones.\n`)

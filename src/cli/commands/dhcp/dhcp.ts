@@ -20,6 +20,7 @@ import { CommandError, exitCodes } from '../../errors.js'
 import { named } from '../../named-argument.js'
 import { readNetwork, resolveAllocationId, resolveNetworkId, type Scope } from '../../names.js'
 import { type Column, formatCell, show, showList } from '../../output/output.js'
+import { spoolPages } from '../../output/spool.js'
 import { withNetworkArgument } from '../networks/network-argument.js'
 import { explainCommand } from './dhcp-explain.js'
 import { hostCommand, hostsCommand } from './dhcp-host.js'
@@ -171,7 +172,7 @@ function leasesCommand(io: ProcessIo): Command {
   return command.action(async (name: string, { vrf }: Scope) => {
     const { client, output } = contextOf(command, io)
     const id = await resolveNetworkId(client, name, vrf)
-    const rows = await client.fetchAllPages(`${path}/leases`, {}, { id })
+    const rows = await spoolPages(client.fetchPages(`${path}/leases`, {}, { id }))
     await showList(output, { answer: rows, rows, columns, emptyText: 'No leases found.' })
   })
 }

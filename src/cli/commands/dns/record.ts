@@ -7,6 +7,7 @@ import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '.
 import { UsageError } from '../../errors.js'
 import { named } from '../../named-argument.js'
 import { type Column, formatCell, show, showList } from '../../output/output.js'
+import { mapRows, Spool } from '../../output/spool.js'
 import { parseTtl, type Ttl, ttlOf, ZONE_HELP } from './zone.js'
 
 const PATH = '/api/v1/zones/{name}/records'
@@ -132,11 +133,12 @@ function listCommand(io: ProcessIo): Command {
   return command.action(async (zone: string, { all }: { all?: true }) => {
     const { client, output } = contextOf(command, io)
     const params = { name: zone }
-    const rows: Row[] = [
-      ...(await client.fetchAllPages(PATH, {}, params)),
-      ...(all ? await client.fetchAllPages('/api/v1/zones/{name}/names', {}, params) : []),
-    ]
-    const shown = all ? rows.map(withFirstColumns) : rows
+    const rows = new Spool<Row>()
+    for await (const page of client.fetchPages(PATH, {}, params)) rows.add(page)
+    if (all)
+      for await (const page of client.fetchPages('/api/v1/zones/{name}/names', {}, params))
+        rows.add(page)
+    const shown = all ? mapRows(rows, withFirstColumns) : rows
     await showList(output, { answer: shown, rows: shown, columns, emptyText: 'No records found.' })
   })
 }

@@ -2,6 +2,7 @@
 import type { Api, Client } from '../../../client/index.js'
 import type { Column } from '../../output/output.js'
 import { localTime } from '../../output/times.js'
+import { Spool } from '../../output/spool.js'
 import type { Listed } from './history-pages.js'
 
 const PAGE_ROWS_MAX = 200
@@ -28,7 +29,7 @@ export async function readActions(
   client: Client,
   { since, limit }: { readonly since?: Date; readonly limit: number },
 ): Promise<Listed<Api.Action>> {
-  const rows: Api.Action[] = []
+  const rows = new Spool<Api.Action>()
   let before: number | undefined
   do {
     const query = {
@@ -37,7 +38,7 @@ export async function readActions(
       limit: Math.min(limit - rows.length, PAGE_ROWS_MAX),
     }
     const page = await client.call({ method: 'GET', path: '/api/v1/actions', query })
-    rows.push(...page.actions)
+    rows.add(page.actions)
     before = page.next_before_revision ?? undefined
   } while (before !== undefined && rows.length < limit)
   return { rows, hasMore: before !== undefined }

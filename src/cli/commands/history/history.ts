@@ -109,7 +109,7 @@ export function historyCommand(io: ProcessIo): Command {
     if (actions === null)
       return list(await readChanges(client, ip, period), columns, `No changes${where} found.`)
     await list(actions, actionColumns, 'No changes found.')
-    const large = actions.rows.find(row => row.change_count > 1)
+    const large = Iterator.from(actions.rows).find(row => row.change_count > 1)
     if (large !== undefined)
       io.stderr(`To list the changes of an action: ipam history --revision ${large.revision}\n`)
   })

@@ -87,7 +87,7 @@ async function readAction(client: Client, revision: number): Promise<Listed | nu
     .catch(error => (isNotFound(error) ? null : nullIfNoActions(error)))
   if (action === null) return null
   const { rows } = await readChangesOfAction(client, revision, { limit: CHANGE_LINES_MAX })
-  return { action, changes: rows.toReversed() }
+  return { action, changes: [...rows].reverse() }
 }
 
 function isNotFound(error: unknown): boolean {

@@ -12,6 +12,7 @@ import {
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { named } from '../../named-argument.js'
 import { type Column, formatFields, isHumanReadable, show, showList } from '../../output/output.js'
+import { spoolPages } from '../../output/spool.js'
 import { localTime } from '../../output/times.js'
 import { SHOWN_ROWS_MAX } from './import-rows.js'
 import { entriesText, sourceName } from './source-support.js'
@@ -99,7 +100,7 @@ function showCommand(io: ProcessIo): Command {
     const entries =
       isHuman && output.sort === null
         ? await client.call({ method: 'GET', path: ENTRIES_PATH, params, query })
-        : await client.fetchAllPages(ENTRIES_PATH, { missing }, params)
+        : await spoolPages(client.fetchPages(ENTRIES_PATH, { missing }, params))
     if (isHuman) output.write(`${describe(source, await clusterNowMs(client))}\n\n`)
     await showList(output, {
       answer: { ...source, entries },

@@ -3,6 +3,9 @@ import { Command, Option } from 'commander'
 import type { Api, Client } from '../../../client/index.js'
 import { contextOf, type ProcessIo, withListOptions } from '../../context.js'
 import { type Column, isHumanReadable, showList } from '../../output/output.js'
+import { readList } from '../../output/read-list.js'
+import { sortByKey } from '../../output/sorting.js'
+import { type Rows, Spool } from '../../output/spool.js'
 import { addressFamily, type Family, nonEmpty, tagFilter, wholeNumber } from '../../parse.js'
 import { NETWORKS_PATH } from './network-argument.js'
 import { LABELS, type LabelOptions } from './network-fields.js'
@@ -64,14 +67,15 @@ export function listCommand(io: ProcessIo): Command {
     const { vrf, cidr, allVrfs, tenant, site, role, status, tags, vlan, parent, family } = options
     const filter = { cidr, tenant, site, role, status, tags, vlan_id: vlan, parent, family }
     const vrfs = allVrfs ? await vrfNames(client) : [vrf]
-    const answer: Api.Network[] = []
+    const answer = new Spool<Api.Network>()
     for (const name of vrfs) {
       const query = { vrf: name, ...filter, inherited: options.inherited }
-      answer.push(...(await client.call({ method: 'GET', path: NETWORKS_PATH, query })))
+      await readList(client, { path: NETWORKS_PATH, query }, { into: answer })
     }
-    const columns = columnsOf(new Set(answer.map(network => network.vrf)).size > 1)
+    const listedVrfs = [...new Set(Iterator.from(answer).map(network => network.vrf))]
+    const columns = columnsOf(listedVrfs.length > 1)
     const isTree = isHumanReadable(output)
-    const tree = isTree ? inTreeOrder(answer) : answer
+    const tree = isTree ? inTreeOrder(answer, listedVrfs) : answer
     const rows = isTree && output.sort === null ? withDepths(tree) : tree
     await showList(output, { answer, rows, columns, emptyText: 'No networks found.' })
     const isOfDefaultVrf =
@@ -87,21 +91,22 @@ async function vrfNames(client: Client): Promise<string[]> {
 }
 
 /** Within each VRF by address, with parents before their children. */
-function inTreeOrder(networks: readonly Api.Network[]): Row[] {
-  const vrfs = [...new Set(networks.map(network => network.vrf))]
-  return networks
-    .map(network => ({ network, vrf: vrfs.indexOf(network.vrf), bits: prefixBits(network.cidr) }))
-    .sort((a, b) => a.vrf - b.vrf || (a.bits < b.bits ? -1 : 1))
-    .map(({ network }) => network)
+function inTreeOrder(networks: Rows<Api.Network>, vrfs: readonly string[]): Rows<Row> {
+  return sortByKey(
+    networks,
+    network => ({ vrf: vrfs.indexOf(network.vrf), bits: prefixBits(network.cidr) }),
+    (a, b) => a.vrf - b.vrf || (a.bits < b.bits ? -1 : 1),
+  )
 }
 
-function withDepths(networks: readonly Row[]): Row[] {
+function withDepths(networks: Rows<Row>): Rows<Row> {
   let ancestors: string[] = []
-  return networks.map(network => {
+  const indented = Iterator.from(networks).map(network => {
     const path = `${network.vrf} ${prefixBits(network.cidr)}`
     ancestors = [...ancestors.filter(ancestor => path.startsWith(ancestor)), path]
     return { ...network, depth: ancestors.length - 1 }
   })
+  return new Spool<Row>().add(indented)
 }
 
 /** The family, then the prefix in binary: a network's text starts with that of each network around it. */

@@ -8,6 +8,7 @@ import { type ConfirmOptions, canAsk, checkOf, mayGoOn, withConfirmOptions } fro
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { type NameKind, named } from '../../named-argument.js'
 import { type Column, formatFields, show, showList } from '../../output/output.js'
+import { readList } from '../../output/read-list.js'
 import { type HolderOptions, take, withHolderOption } from '../addresses/holder.js'
 import { explainDeletionRefusal } from '../networks/deletion.js'
 
@@ -103,16 +104,11 @@ function addList<Pool extends object, Item extends object>(
       await showList(output, { answer, rows: answer, columns, emptyText: 'No pools found.' })
       return
     }
-    const { answer } = await client.callWithHeaders<ItemList<Item>>({
-      method: 'GET',
-      path: `${pathOf(family, name)}/allocations`,
-    })
+    const request = { path: `${pathOf(family, name)}/allocations` }
     // `/rtrd-pools` and `/ip-pools` wrap lists in an object; `/number-pools` does not.
-    const isWrapped = 'allocations' in answer
+    const list = await readList<Item>(client, request, { rowsField: 'allocations' })
     await showList(output, {
-      answer,
-      rows: isWrapped ? answer.allocations : answer,
-      ...(isWrapped ? { rowsField: 'allocations' } : {}),
+      ...list,
       columns: family.itemColumns,
       emptyText: `Pool ${name} has no ${items} handed out.`,
     })

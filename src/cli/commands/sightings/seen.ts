@@ -6,6 +6,7 @@ import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '.
 import { resolveAddress } from '../../host-names.js'
 import { readNetwork, resolveNetworkId, type Scope } from '../../names.js'
 import { type Column, formatCell, show, showList } from '../../output/output.js'
+import { Spool } from '../../output/spool.js'
 import { withNetworkArgument } from '../networks/network-argument.js'
 
 const path = '/api/v1/networks/{id}/sightings'
@@ -56,10 +57,10 @@ function listCommand(io: ProcessIo): Command {
     const read = (after?: string) =>
       client.call({ method: 'GET', path, params, query: { verdict, after, limit: PAGE_ROWS } })
     let page = await read()
-    const rows = [...page.sightings]
+    const rows = new Spool<Api.Sighting>().add(page.sightings)
     while (page.next !== null) {
       page = await read(page.next)
-      rows.push(...page.sightings)
+      rows.add(page.sightings)
     }
     const { last_scan_at } = page
     const emptyText = `Nothing found. ${last_scan_at === null ? 'No scan has covered this network; see ipam scan.' : `The last scan was at ${last_scan_at}.`}`
