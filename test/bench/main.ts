@@ -7,6 +7,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['bulk', () => import('./bulk.js')],
   ['cli', () => import('./command-line.js')],
   ['company', () => import('./company/main.js')],
+  ['deletion', () => import('./deletion.js')],
   ['dhcp', () => import('./dhcp.js')],
   ['distance', () => import('./distance/main.js')],
   ['dns', () => import('./dns.js')],
