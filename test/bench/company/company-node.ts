@@ -18,6 +18,20 @@ export type Sample = {
   readonly cpuMs: number
   readonly blockMs: number
 }
+export type MeasuredRequest = {
+  readonly user: User
+  readonly path: string
+  /** Default: POST if there is a body, and GET otherwise. */
+  readonly method?: string
+  /** A string is sent as CSV. */
+  readonly body?: object | string | undefined
+  /** Takes the place of the user's token. */
+  readonly token?: string | undefined
+}
+export type Reply = {
+  readonly text: string
+  readonly revision: string | null
+}
 
 const PROBE = join(projectRoot(), 'test/bench/company/block-probe.cjs')
 const POLL_MS = 200
@@ -25,6 +39,8 @@ const POLL_MS = 200
 const IDLE_MICROSECONDS = 8000
 const IDLE_POLLS_MAX = 15
 const RUNNING_POLLS_MAX = 20
+/** The coarse count adds up two figures with steps of 10 ms. */
+const COARSE_ERROR_MS = 20
 const TOKEN_REUSE_MS = 300_000
 
 export class CompanyNode {
@@ -95,15 +111,16 @@ export class CompanyNode {
   }
 
   /** @param capMs the CPU time after which the request is cancelled */
-  async measure(
-    user: User,
-    path: string,
-    body: object | undefined,
-    capMs: number,
-  ): Promise<Sample> {
+  async measure(request: MeasuredRequest, capMs: number): Promise<Sample & Reply> {
     const { pid, url } = this.daemon
-    const headers = { ...(await this.#headersOf(user)), 'content-type': 'application/json' }
-    const post = body && { method: 'POST', body: JSON.stringify(body) }
+    const { user, path, body, token, method = body ? 'POST' : 'GET' } = request
+    const isFile = typeof body === 'string'
+    const headers = {
+      ...(await this.#headersOf(user)),
+      ...(token && { authorization: `Bearer ${token}` }),
+      'content-type': isFile ? 'text/csv' : 'application/json',
+    }
+    const sent = { method, headers, body: isFile ? body : (JSON.stringify(body) ?? null) }
     const cap = new AbortController()
     await this.#longestBlockMs()
     const coarseStart = processorTime(pid)
@@ -111,21 +128,29 @@ export class CompanyNode {
     const coarseMs = () => (processorTime(pid) - coarseStart) / 1000
     const timer = setInterval(() => coarseMs() > capMs && cap.abort(), POLL_MS)
     let status = 0
+    let reply: Reply = { text: '', revision: null }
     try {
-      const response = await fetch(url + path, { ...post, headers, signal: cap.signal })
-      await response.arrayBuffer()
+      const response = await fetch(url + path, { ...sent, signal: cap.signal })
+      reply = { text: await response.text(), revision: response.headers.get('ipam-revision') }
       status = response.status
     } catch (error) {
       if (!cap.signal.aborted) throw error
     } finally {
       clearInterval(timer)
     }
-    // The exact count goes down when a worker thread ends.
+    // The exact count omits a worker thread that has ended.
     const exactMs = ((await settledThreadsTime(pid)) - exactStart) / 1000
-    const cpuMs = exactMs > 0 ? exactMs : coarseMs()
+    const cpuMs = exactMs > Math.max(0, coarseMs() - COARSE_ERROR_MS) ? exactMs : coarseMs()
     const blockMs = await this.#longestBlockMs()
     if (status === 0) await this.#endCancelledWork()
-    return { status, cpuMs, blockMs }
+    return { status, cpuMs, blockMs, ...reply }
+  }
+
+  /** Waits for the search index, whose work would otherwise count towards the next request. @returns the CPU time */
+  async catchUp(): Promise<number> {
+    const start = threadsTime(this.daemon.pid)
+    await this.api('GET', '/api/v1/addresses/192.0.2.1/history')
+    return Math.max(0, (await settledThreadsTime(this.daemon.pid)) - start) / 1000
   }
 
   /** Restarts the node if it keeps working on a cancelled request, which would count towards the next one. */

@@ -153,6 +153,11 @@ function allocation(filter: object): Operation {
   return { name, user: 'admin', path: '/api/v1/allocations', body: { network_filter: filter } }
 }
 
+export const FIRST_SEARCH: Operation = {
+  name: 'admin first search after a start',
+  user: 'admin',
+  path: '/api/v1/search?q=site001+voice',
+}
 export const PAGES: readonly Operation[] = [
   ...reads('admin', [...SHARED_PAGES, ...ADMIN_PAGES]),
   ...reads('local', [...SHARED_PAGES, ...SHARED_LISTS]),

@@ -7,7 +7,8 @@ const GROWTH_MAX = 3
 /** A quarter of the default `raft.election`. */
 const BLOCK_MS_MAX = 100
 /** A request is not repeated once its runs on one node have taken this much CPU time. */
-const REPEAT_MS_MAX = 1200
+export const REPEAT_MS_MAX = 1200
+const PAGE_MS_MAX = 150
 const WORST_SHOWN = 5
 
 /** `runs` has the samples of each node, from the smallest company to the largest. */
@@ -26,11 +27,13 @@ export async function measureRequests(
   for (let round = 0; round < rounds; round++) {
     // Without a write, a cache could answer every round but the first.
     for (const node of nodes) await node.editDistantHost()
-    for (const { user, path, body, runs } of results)
+    for (const result of results)
       for (const [at, node] of nodes.entries()) {
-        const samples = runs[at] as Sample[]
+        const samples = result.runs[at] as Sample[]
         const spentMs = samples.reduce((sum, { cpuMs }) => sum + cpuMs, 0)
-        if (spentMs < REPEAT_MS_MAX) samples.push(await node.measure(user, path, body, capMs))
+        if (spentMs >= REPEAT_MS_MAX) continue
+        const { status, cpuMs, blockMs } = await node.measure(result, capMs)
+        samples.push({ status, cpuMs, blockMs })
       }
   }
   print('CPU time in each company | longest block in the largest: best to worst run | request')
@@ -52,6 +55,19 @@ export function printGrowth(results: readonly Result[]): void {
     print(`  ${growthOf(result).toFixed(1)} x${lineOf(result)}`)
 }
 
+/** A page's first run counts too, because it pays for whatever the node has not computed since its start. */
+export function printSlowPages(results: readonly Result[]): void {
+  const timesOf = ({ runs }: Result) => (runs.at(-1) ?? []).map(({ cpuMs }) => cpuMs)
+  const worstOf = (result: Result) => Math.max(...timesOf(result))
+  const sorted = results.toSorted((a, b) => worstOf(b) - worstOf(a))
+  const misses = sorted.filter(result => worstOf(result) > PAGE_MS_MAX).length
+  print(
+    `Of ${results.length} requests, ${misses} took over ${PAGE_MS_MAX} ms of CPU time in some run. The worst, run by run:`,
+  )
+  for (const result of sorted.slice(0, Math.max(WORST_SHOWN, misses)))
+    print(`  ${timesOf(result).map(Math.round).join(', ')} ms | ${result.name}`)
+}
+
 export function printBlocks(results: readonly Result[]): void {
   const longestOf = (result: Result) => Math.max(...blocksOf(result))
   const sorted = results.toSorted((a, b) => longestOf(b) - longestOf(a))
@@ -63,7 +79,7 @@ export function printBlocks(results: readonly Result[]): void {
 }
 
 /** The cheapest run, so that neither compilation nor a background job counts. */
-function costOf(samples: readonly Sample[]): number {
+export function costOf(samples: readonly Sample[]): number {
   return Math.min(...samples.map(({ cpuMs }) => cpuMs))
 }
 
