@@ -13,6 +13,7 @@ export {
 export { type Spans, sentenceFrom, spansOf } from './clauses/spans.js'
 export type { Unread } from './completeness/unread-addresses.js'
 export { routesIn } from './formats/dhcp/option-values.js'
+export { LastReading } from './last-reading.js'
 export { formatFamilyOf, type Listing } from './listing.js'
 export { type Loss, lossKinds } from './loss.js'
 export { readOldServer } from './old-server.js'

@@ -1,9 +1,18 @@
 // Parses a file in a child process, so that even a malicious file cannot block or end the node.
 
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { getHeapStatistics } from 'node:v8'
-import { CapExceeded, CappedProcess, type Caps, PIECE_BYTES, releaseBytes } from '../lib/index.js'
+import {
+  assert,
+  CapExceeded,
+  CappedProcess,
+  type Caps,
+  PIECE_BYTES,
+  releaseBytes,
+} from '../lib/index.js'
 import type { Choices } from './choices.js'
 import type { Mentioned } from './completeness/mentioned.js'
+import { keyOfReading, type LastReading, type Part } from './last-reading.js'
 import { OTHER_ROWS_HEAP_SHARE, READING_CAPS } from './limits.js'
 import { type ListPiece, unpackList } from './packed-list.js'
 import { PackedRows, type RowBatch } from './packed-rows.js'
@@ -27,6 +36,8 @@ type ReadOptions = {
   /** The form's field of that name. */
   readonly included?: Uint8Array | undefined
   readonly lookUp?: (question: NameQuestion) => Promise<FoundNames>
+  /** Spares `owner` the parsing if the last reading was of the same upload. */
+  readonly reuse?: { readonly last: LastReading; readonly owner: string }
 }
 
 /**
@@ -37,10 +48,30 @@ export async function readInProcess(
   content: Uint8Array | readonly NamedFile[],
   choices: Choices,
   signal: AbortSignal,
-  { caps = READING_CAPS, included = new Uint8Array(), lookUp }: ReadOptions = {},
+  options: ReadOptions = {},
 ): Promise<ReadFile> {
-  const otherCharactersMax = getHeapStatistics().heap_size_limit * OTHER_ROWS_HEAP_SHARE
+  const { included = new Uint8Array(), reuse } = options
   const files = content instanceof Uint8Array ? [{ name: '', bytes: content }] : content
+  const parts = [...files, { name: '', bytes: included }]
+  const key = reuse ? await keyOfReading(reuse.owner, parts, choices) : ''
+  const known = reuse?.last.answersFor(key)
+  if (known) {
+    for (const { bytes } of files) releaseBytes(bytes)
+    return fileOf(known)
+  }
+  const answers = await askReader(files, choices, signal, options)
+  reuse?.last.keep(key, answers)
+  return fileOf(answers)
+}
+
+/** @returns the answers up to `done` @throws as `readInProcess` */
+async function askReader(
+  files: readonly Part[],
+  choices: Choices,
+  signal: AbortSignal,
+  { caps = READING_CAPS, included = new Uint8Array(), lookUp }: ReadOptions,
+): Promise<ReadAnswer[]> {
+  const otherCharactersMax = getHeapStatistics().heap_size_limit * OTHER_ROWS_HEAP_SHARE
   const work: ReadWork = {
     files: files.map(({ name, bytes }) => ({ name, length: bytes.length })),
     includedBytes: included.length,
@@ -53,27 +84,41 @@ export async function readInProcess(
       for (let at = 0; at < bytes.length; at += PIECE_BYTES)
         await reader.ask({ part, at, piece: bytes.subarray(at, at + PIECE_BYTES) })
     for (const { bytes } of files) releaseBytes(bytes)
-    const batches: RowBatch[] = []
-    const dhcp: PackedDhcp = { networks: [], losses: [] }
-    const mentioned: Mentioned[] = []
+    const answers: ReadAnswer[] = []
     for (;;) {
       const answer = await reader.ask('next')
       if (answer.type === 'refused')
         throw new FileRefused(answer.reason, answer.message, answer.field)
-      if (answer.type === 'done') {
-        const rows = new PackedRows(batches)
-        return { ...answer.metadata, rows, mentioned, ...(answer.isDhcp && { dhcp }) }
-      }
-      if (answer.type === 'mentioned') mentioned.push(...unpackList<Mentioned>(answer.piece.text))
+      answers.push(answer)
+      if (answer.type === 'done') return answers
       if (answer.type === 'names' && lookUp)
         await reader.ask({ found: await lookUp(answer.question) })
-      if (answer.type === 'dhcp') dhcp[answer.list].push(answer.piece)
-      if (answer.type === 'rows') batches.push(...answer.batches)
     }
   } catch (error) {
     throw error instanceof CapExceeded ? refusalOf(error) : error
   } finally {
     await reader.close()
+  }
+}
+
+async function fileOf(answers: readonly ReadAnswer[]): Promise<ReadFile> {
+  const batches: RowBatch[] = []
+  const dhcp: PackedDhcp = { networks: [], losses: [] }
+  const mentioned: Mentioned[] = []
+  for (const answer of answers) {
+    if (answer.type === 'dhcp') dhcp[answer.list].push(answer.piece)
+    if (answer.type === 'rows') batches.push(...answer.batches)
+    if (answer.type !== 'mentioned') continue
+    mentioned.push(...unpackList<Mentioned>(answer.piece.text))
+    await nextTurn()
+  }
+  const done = answers.at(-1)
+  assert(done?.type === 'done', 'a reading ends with its metadata')
+  return {
+    ...done.metadata,
+    rows: new PackedRows(batches),
+    mentioned,
+    ...(done.isDhcp && { dhcp }),
   }
 }
 

@@ -38,6 +38,8 @@ export type ReadAnswer =
       readonly type: 'done'
       readonly metadata: Omit<FileMetadata, 'dhcp' | 'mentioned'>
       readonly isDhcp: boolean
+      /** Whether the rows may depend on `Choices.nowMs`. */
+      readonly hasReadClock: boolean
     }
   | {
       readonly type: 'refused'
@@ -53,7 +55,15 @@ const LOOKUPS_MAX = 8
 const STACK_OVERFLOW_MESSAGE =
   'The file is nested too deeply, or has a value or list that is too long; check that no closing quote is missing.'
 
-const { files: sizes, includedBytes, choices, otherCharactersMax } = workerData as ReadWork
+const { files: sizes, includedBytes, choices: sent, otherCharactersMax } = workerData as ReadWork
+let hasReadClock = false
+const choices: Choices = {
+  ...sent,
+  get nowMs(): number {
+    hasReadClock = true
+    return sent.nowMs
+  },
+}
 const files = sizes.map(({ name, length }) => ({ name, bytes: Buffer.alloc(length) }))
 const { bytes: file } = files[0] as NamedFile
 const included = Buffer.alloc(includedBytes)
@@ -105,7 +115,7 @@ function* read(): Generator<ReadAnswer> {
     for (const list of ['networks', 'losses'] as const)
       for (const piece of packList(dhcp?.[list] ?? [])) yield { type: 'dhcp', list, piece }
     for (const piece of packList(mentioned)) yield { type: 'mentioned', piece }
-    yield { type: 'done', metadata, isDhcp: dhcp !== undefined }
+    yield { type: 'done', metadata, isDhcp: dhcp !== undefined, hasReadClock }
   } catch (error) {
     if (!(error instanceof FileRefused)) throw error
     const message = error.message.slice(0, MESSAGE_CHARACTERS_MAX)

@@ -1,6 +1,6 @@
 // Parses an upload in a child process, and limits how many of those run at once.
 
-import { FileRefused, readInProcess } from '../../../../import/index.js'
+import { FileRefused, LastReading, readInProcess } from '../../../../import/index.js'
 import { readNameAddresses, zonesSeenBy } from '../../../../service/index.js'
 import { ApiError } from '../../../answer/api-error.js'
 import type { App } from '../../../app.js'
@@ -10,6 +10,7 @@ import type { Upload } from './imports-upload.js'
 
 /** Maximum number of files parsed at once. Each needs its own process and memory. */
 const CONCURRENT_PARSES_MAX = 2
+const lastReadings = new WeakMap<App, LastReading>()
 
 /** Limits concurrent parsing; `app.importsBeingParsed` counts the files being parsed now. @throws ApiError 422, 429 */
 export async function withParseSlot<Result>(
@@ -47,8 +48,10 @@ export async function parseUpload(call: Call, upload: Upload): ReturnType<typeof
   const ignoresStamps = upload.requested.restore === true || choices.source !== null
   const clusterUuid = ignoresStamps ? null : (call.view.reads.cluster()?.clusterUuid ?? '')
   const allChoices = { ...choices, zonesHere, clusterUuid }
+  const last = lastReadings.getOrInsertComputed(call.app, () => new LastReading())
   const file = await readInProcess(content, allChoices, whenClientGone(call), {
     included: upload.included,
+    reuse: { last, owner: call.access.callerKey },
     lookUp: async names => {
       await call.awaitRead()
       return readNameAddresses(call.access, options.vrf, names)
