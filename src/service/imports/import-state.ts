@@ -49,10 +49,12 @@ import { networkIdsOf, zoneNetworksSeenBy, zonesSeenBy } from '../dns/zones.js'
 import { natInsideOf } from '../exports/nat.js'
 import type { View } from '../view.js'
 import { exportedObject } from './exported-object.js'
+import { NeighbourClaims } from './neighbour-claims.js'
 
 /** Does not cache `view.reads`, as a snapshot may replace the state between event loop turns. */
 export class ImportState implements PlanningState {
   readonly #poolsByKind = new Map<NumberKind, readonly NumberPoolView[]>()
+  readonly #neighbours: NeighbourClaims
 
   readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]
@@ -61,6 +63,7 @@ export class ImportState implements PlanningState {
     readonly view: View,
     readonly rights: Rights | null = null,
   ) {
+    this.#neighbours = new NeighbourClaims(view)
     this.needsGrants = rights !== null && !rights.permits('update')
     this.customFields = view.reads.catalogue().customFields()
   }
@@ -243,6 +246,8 @@ export class ImportState implements PlanningState {
 
   /** What occupies the range: allocations, holds, reservations and the gateway. A reservation of nobody's gives way. */
   holders({ id }: Network, { first, last }: AddressRange, limit: number): readonly Holder[] {
+    const known = first === last ? this.#neighbours.at(id, first) : undefined
+    if (known !== undefined) return known === null ? [] : [holderOf(known)]
     const { reads } = this.view
     const lowest = reads.occupants(id, first, last, limit)
     if (!lowest.some(givesWay)) return lowest.map(holderOf)
