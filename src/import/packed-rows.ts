@@ -6,6 +6,7 @@ import { PACKED_BYTES_MAX, ROW_CHARACTERS_MAX, ROWS_CHARACTERS_MAX } from './lim
 import { RowRefused, tooLarge } from './refusal.js'
 import type { Item, ItemRow, ParsedRow } from './rows.js'
 import { parsedRowOf, type ShortRow, shortRowOf } from './short-row.js'
+import { isSiteItem } from './site-item.js'
 
 const BATCH_ROWS = 128
 
@@ -13,6 +14,7 @@ const BATCH_ROWS = 128
 export type RowBatch = {
   readonly types: readonly Item['type'][]
   readonly hasStamps: boolean
+  readonly hasSiteAddresses: boolean
   readonly bytes: Uint8Array
 }
 
@@ -47,8 +49,16 @@ export class RowPacker {
     if (this.#packedBytes > PACKED_BYTES_MAX || this.#characters > ROWS_CHARACTERS_MAX)
       throw tooLarge('has too much text')
     const hasStamps = this.#rows.some(row => 'item' in row && row.item.own?.stamp !== undefined)
+    const hasSiteAddresses = this.#rows.some(
+      row => 'item' in row && row.item.type === 'address' && isSiteItem(row.item),
+    )
     // A copy, as zlib's result keeps a much larger buffer alive.
-    this.#batches.push({ types: [...types], hasStamps, bytes: new Uint8Array(packed) })
+    this.#batches.push({
+      types: [...types],
+      hasStamps,
+      hasSiteAddresses,
+      bytes: new Uint8Array(packed),
+    })
     this.#rows = []
   }
 
@@ -82,6 +92,11 @@ export class PackedRows {
   /** Whether this cluster exported any of the rows. */
   get hasStamps(): boolean {
     return this.#batches.some(batch => batch.hasStamps)
+  }
+
+  /** Whether any address is from a DHCP server, a zone or a hosts file. */
+  get hasSiteAddresses(): boolean {
+    return this.#batches.some(batch => batch.hasSiteAddresses)
   }
 
   all(): Generator<readonly [at: number, row: ParsedRow]> {

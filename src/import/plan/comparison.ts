@@ -21,6 +21,8 @@ type Subject = {
   readonly isSpared: boolean
 }
 
+export type ObstacleOf = (field: EntryField, rule: FieldRule) => Clause | null
+
 export const NOT_CLEARED = clause('row-not-cleared')
 const isRulePiece = (name: string) => /^dhcp_rules(?:_\d+)?$/.test(name)
 
@@ -39,14 +41,17 @@ export class Comparison {
     readonly mode: MergeMode,
   ) {}
 
-  field(field: EntryField, rule: FieldRule, here: Value, obstacle: Clause | null): void {
+  field(field: EntryField, rule: FieldRule, here: Value, obstacleOf: ObstacleOf): void {
     const there = valueIn(this.item, field, rule)
+    if (here === there) {
+      this.isOther ??= rule.identifies && here !== undefined ? false : undefined
+      return
+    }
     const isGiven = gives(this.item, field)
     const isWhole = isGiven && !rule.isDerived
     const isSpared = isWhole && this.mode === 'overwrite' && spares(this.item, field)
-    const subject = { rule, obstacle, isWhole, isSpared }
-    if (here === there) this.isOther ??= rule.identifies && here !== undefined ? false : undefined
-    else if (rule.form === 'tags') this.#tags(subject, here as string[], there as string[])
+    const subject = { rule, obstacle: obstacleOf(field, rule), isWhole, isSpared }
+    if (rule.form === 'tags') this.#tags(subject, here as string[], there as string[])
     else if (rule.form === 'fields') this.#fields(subject, here as Fields, there as Fields)
     else if (rule.form === 'holders') this.#holders(subject, here as string[], there as string[])
     // For an empty cell, the item may have a default.

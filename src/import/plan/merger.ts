@@ -2,7 +2,7 @@
 import type { Entry, EntryField, EntryKind } from '../../export/index.js'
 import { type Clause, clause } from '../clauses/clause.js'
 import type { Compared } from '../rows.js'
-import { Comparison, valueIn } from './comparison.js'
+import { Comparison, type ObstacleOf, valueIn } from './comparison.js'
 import type { FieldRule, FieldTable } from './entry-fields.js'
 import type { SourcePlan } from './sources/source-plan.js'
 import type { SourceEntry } from './sources/types.js'
@@ -105,16 +105,23 @@ function compare(
   stored: Values,
   item: Compared,
   mode: MergeMode,
-  obstacleOf: (field: EntryField, rule: FieldRule) => Clause | null,
+  obstacleOf: ObstacleOf,
 ): Comparison {
   const comparison = new Comparison(item, mode)
   for (const [field, rule] of rulesOf(table))
-    comparison.field(field, rule, stored[field], obstacleOf(field, rule))
+    comparison.field(field, rule, stored[field], obstacleOf)
   return comparison
 }
 
-function rulesOf({ rules }: AnyTable): [EntryField, FieldRule][] {
-  return Object.entries(rules).filter(([, rule]) => rule !== 'key') as [EntryField, FieldRule][]
+type Rules = readonly (readonly [EntryField, FieldRule])[]
+const rulesByTable = new Map<AnyTable, Rules>()
+
+function rulesOf(table: AnyTable): Rules {
+  return rulesByTable.getOrInsertComputed(
+    table,
+    ({ rules }) =>
+      Object.entries(rules).filter(([, rule]) => rule !== 'key') as [EntryField, FieldRule][],
+  )
 }
 
 function unapplied(kept: readonly Clause[]): Verdict {

@@ -11,11 +11,12 @@ import {
   type ItemRow,
   type NetworkItem,
 } from '../rows.js'
+import { isSiteItem } from '../site-item.js'
 import { AddressPlanner } from './addresses/addresses.js'
 import { DynamicAddresses } from './addresses/dynamic-addresses.js'
 import { HolderPlanner } from './addresses/holders.js'
 import { NatPlanner } from './addresses/nat.js'
-import { isSiteItem, SiteAddresses } from './addresses/site-addresses.js'
+import { SiteAddresses } from './addresses/site-addresses.js'
 import { CataloguePlanner } from './catalogue.js'
 import { AddressRecords } from './dns/address-records.js'
 import { CLIENT_NAME, ClientNames, type Spot } from './dns/client-names.js'
@@ -222,7 +223,8 @@ export class Planner {
   /** Once the networks are planned: finds what the zones here say about the addresses of a DHCP server's file. */
   *beginSite(): Generator<null> {
     if (this.state.zones().length === 0 || !this.#dynamic.mayRelease) return
-    for (const [at, row] of this.rows.ofType('network', 'range', 'address')) {
+    const addressTypes = this.rows.hasSiteAddresses ? (['address'] as const) : []
+    for (const [at, row] of this.rows.ofType('network', 'range', ...addressTypes)) {
       yield null
       const item = row.item as NetworkItem | AddressItem
       const isServed = item.type === 'network' && isOfDhcpServer(item)

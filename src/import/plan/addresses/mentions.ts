@@ -20,6 +20,7 @@ import { excerptOf } from '../../cells/field-limits.js'
 import type { Sentence } from '../../clauses/clause.js'
 import {
   addressesIn,
+  MAY_HAVE_ADDRESS,
   NEVER_INVENTORY,
   networkOfMention,
 } from '../../completeness/address-finder.js'
@@ -157,6 +158,7 @@ export class Mentions {
   }
 
   #addText({ row, sheet, item }: ItemRow, vrf: string, text: string): void {
+    if (!MAY_HAVE_ADDRESS.test(text)) return
     const { networks, state } = this.addresses
     const mentions = [...addressesIn(text)]
     if (mentions.length === 0) return

@@ -1,7 +1,6 @@
 // Plans the single addresses of a site's files: its DHCP configuration, leases, zones and hosts file. Each may meet what
 // another has brought, and the plan must come out the same in any order.
 import { type Allocation, isImportedLease, isOnlyName } from '../../../ledger/index.js'
-import { IMPORTED_TAG } from '../../../lib/index.js'
 import { addressFrom } from '../../address-from.js'
 import { type Clause, clause } from '../../clauses/clause.js'
 import type { AddressItem, ItemRow } from '../../rows.js'
@@ -15,12 +14,6 @@ import { type DynamicAddresses, isLease } from './dynamic-addresses.js'
 
 /** `at` is the index of the row. */
 type Wanted = { readonly at: number; readonly parsed: ItemRow; readonly vrf: string }
-
-/** A lease, or an address that a server hands out. */
-const isDhcpItem = ({ own, tags }: AddressItem): boolean => !own && tags.includes(IMPORTED_TAG)
-
-export const isSiteItem = (item: AddressItem): boolean =>
-  item.nameFrom !== undefined || isDhcpItem(item)
 
 export class SiteAddresses {
   readonly dynamic: DynamicAddresses
