@@ -101,7 +101,7 @@ export function isHostname(text: string): boolean {
 
 function fitTags(tags: readonly string[], clean: Cleaner, notes: Clause[]): string[] {
   if (tags.length === 0) return []
-  const cleaned = tags.flatMap(tag => truncate('tag', clean(tag), TAG_MAX, notes) || [])
+  const cleaned = tags.map(tag => truncate('tag', clean(tag), TAG_MAX, notes) ?? '').filter(Boolean)
   const kept = storableTags(cleaned)
   const lost = cleaned.filter(tag => !kept.includes(tag))
   if (lost.length > 0) notes.push(clause('row-tags-left-out', { tags: excerptOf(lost.join(', ')) }))
@@ -109,7 +109,8 @@ function fitTags(tags: readonly string[], clean: Cleaner, notes: Clause[]): stri
 }
 
 export function keyOfTag(tag: string): string {
-  return tag.split('=', 1)[0] ?? ''
+  const end = tag.indexOf('=')
+  return end < 0 ? tag : tag.slice(0, end)
 }
 
 /** Of several tags with one key, the first counts. */

@@ -14,8 +14,9 @@ const VLAN_MAX = 4094
 const NONE: Vlan = { id: null, name: null }
 
 export function readVlan(cell: string): Vlan {
+  if (cell === '') return NONE
   const text = cell.replace(/[０-９]/g, digit => digit.normalize('NFKC'))
-  if (text === '' || text === '0') return NONE
+  if (text === '0') return NONE
   const nameFirst = /^(.*)\((\d+)\)$/.exec(text)
   const idFirst = /^(?:vlan)?[\s:#–-]*(\d+)(?:[.,]0+)?(?: ?[-–—:] ?(.+)| ?\((.+)\))?$/i.exec(
     text.replace(/\s+/g, ' '),

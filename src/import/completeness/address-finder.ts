@@ -17,7 +17,8 @@ const IPV6 =
   /(?<![a-z\d]|\b[\da-f]{0,4}:(?<=[\da-f:]:))([\da-f]{4}(?::[\da-f]{0,4}){2,7})(?![\w:]|\.\d)/
     .source
 const ADDRESS = new RegExp(`(?:${IPV4}|${IPV6})(?:/(\\d{1,3})(?!\\d|\\.\\d))?`, 'gi')
-const MAY_HAVE_ADDRESS = /\.\d{1,3}\.\d{1,3}\.|[\da-f]{4}:/i
+/** Both alternatives begin with punctuation, so that the search passes quickly over words and numbers. */
+export const MAY_HAVE_ADDRESS = /\.\d{1,3}\.\d{1,3}\.|:(?<=[\da-f]{4}:)/i
 const CANONICAL_IPV4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.|$)){4}$/
 const NONE: readonly Mention[] = []
 

@@ -10,7 +10,13 @@ import { NameList } from '../name-list.js'
 import type { ParsedRow, Place, SkippedRow } from '../rows.js'
 import type { FileColumn } from '../tables/file-columns.js'
 import { type Sheet, textOf } from '../tables/sheet.js'
-import { addressesIn, type Mention, NEVER_INVENTORY, networkOfMention } from './address-finder.js'
+import {
+  addressesIn,
+  MAY_HAVE_ADDRESS,
+  type Mention,
+  NEVER_INVENTORY,
+  networkOfMention,
+} from './address-finder.js'
 import { AddressSet } from './address-set.js'
 import { LastOctetContext } from './last-octets.js'
 
@@ -126,6 +132,8 @@ export class FileMentions {
 
   scanSheets(sheets: readonly Sheet[], columns: readonly FileColumn[]): void {
     const byTitle = new Map(columns.map(column => [column.title, column]))
+    // Looking a text up means hashing it, which its length can spare most cells.
+    const titleLengths = new Set(columns.map(({ title }) => title.length))
     for (const { name, rows } of sheets) {
       const sheet = sheets.length > 1 ? name : null
       /** By index, the nearest header above. Tables may stand below or beside each other. */
@@ -136,7 +144,7 @@ export class FileMentions {
         if (this.#skippedRows.get(sheet)?.has(row)) continue
         for (const [at, text] of texts.entries()) {
           if (text === '') continue
-          const head = byTitle.get(text)
+          const head = titleLengths.has(text.length) ? byTitle.get(text) : undefined
           if (head !== undefined) heads[at] = head
           if (!mayMention(texts, at, heads[at])) continue
           const source = { sheet, row, column: head ? null : (heads[at]?.title ?? null) }
@@ -218,7 +226,7 @@ export function isOfDhcp(item: object): boolean {
 
 function mayMention(texts: readonly string[], at: number, head: FileColumn | undefined): boolean {
   const text = texts[at] ?? ''
-  if (!/[.:]/.test(text)) return false
+  if (!text.includes('.') && !MAY_HAVE_ADDRESS.test(text)) return false
   const { use = null, title = '' } = head ?? {}
   if (use === 'none') return false
   // Such a cell has given a row, or the ends of a network.

@@ -6,7 +6,7 @@ import { type Clause, clause } from '../clauses/clause.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { ItemRow, ParsedRow, RowType } from '../rows.js'
 import type { Column } from '../tables/column-uses.js'
-import { type SheetRow, textOf } from '../tables/sheet.js'
+import { type SheetRow, textsOf } from '../tables/sheet.js'
 import { Columns, TableRow, unescaped } from '../tables/table-row.js'
 import { hasArrived, prefixLengthOf } from './cell-in-row.js'
 
@@ -36,9 +36,10 @@ export class CellAccounts {
     // A row that is skipped as a whole is shown with its cells and the reason.
     if (first === undefined && given.length > 0) return given
     const line = new TableRow(this.#columns, source)
+    const texts = textsOf(source)
     const notes: Clause[] = []
     for (const [at, { use, title }] of this.#columns.all.entries()) {
-      const written = use === null || use === 'none' ? '' : textOf(source.cells[at])
+      const written = use === null || use === 'none' ? '' : (texts[at] ?? '')
       if (use === null || written === '') continue
       if (first === undefined) return this.#withoutSubject(source)
       const text = this.#columns.isPhpipam && use !== 'field' ? unescaped(written) : written

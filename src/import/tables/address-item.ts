@@ -72,7 +72,7 @@ export function addressItemOf(
     vlan.note,
     isOutside ? clause('row-not-in-subnet', { cidr: subnet }) : undefined,
   ]
-  return { item, notes: notes.flatMap(one => one ?? []) }
+  return { item, notes: notes.filter(one => one !== undefined).flat() }
 }
 
 export const lengthOf = (cidr: string | null): number => Number(cidr?.split('/')[1])

@@ -1,7 +1,7 @@
 // The columns of all tables in a file: how each is interpreted, and each row's cells for the preview.
 import type { ColumnUse } from '../choices.js'
 import { NameList } from '../name-list.js'
-import { type SheetRow, textOf } from './sheet.js'
+import { type SheetRow, textsOf } from './sheet.js'
 
 /** `use` is what the column is imported as. It is skipped if that is 'none', or null (no matching field was found). */
 export type FileColumn = { readonly title: string; use: ColumnUse | null }
@@ -58,12 +58,13 @@ export class FileColumns {
  * A row's cells for the preview, in the order of `FileColumns.all`.
  * @param columnIndexes each cell's index in `FileColumns.all`; -1 if it has no header
  */
-export function shownCells({ cells }: SheetRow, columnIndexes: readonly number[]): string[] {
+export function shownCells(source: SheetRow, columnIndexes: readonly number[]): string[] {
+  const texts = textsOf(source)
   const shown: string[] = []
   columnIndexes.forEach((columnIndex, at) => {
     if (columnIndex < 0 || columnIndex >= SHOWN_MAX) return
     while (shown.length < columnIndex) shown.push('')
-    shown[columnIndex] = textOf(cells[at]).slice(0, SHOWN_CHARACTERS_MAX)
+    shown[columnIndex] = (texts[at] ?? '').slice(0, SHOWN_CHARACTERS_MAX)
   })
   return shown
 }

@@ -39,7 +39,7 @@ export function isBlankOrPlaceholder(text: string): boolean {
 const BLANKS = /[\u00a0\u202f\u200b\ufeff]/g
 const ESCAPED = /^['=]/
 /** ASCII with nothing to trim or unwrap. No placeholder has a digit, or is that long. */
-const TIDY = /^(?=.*\d|.{13})[a-zA-Z\d][ -~]*$(?<! )/
+const TIDY = /^(?=\D*\d|.{13})[a-zA-Z\d][ -~]*$(?<! )/
 
 /** The trimmed text; '' for an empty cell or a placeholder. */
 export function textOf(cell: Cell | undefined): string {
@@ -52,6 +52,18 @@ export function textOf(cell: Cell | undefined): string {
   if (cell === null || cell === undefined) return ''
   if (typeof cell === 'number') return String(cell)
   return cell.toISOString().replace(/T00:00:00.000Z$/, '')
+}
+
+let lastCells: SheetRow['cells'] = []
+let lastTexts: readonly string[] = []
+
+/** `textOf` of each cell. The last row's are kept, because reading a row, checking it and showing it all need them. */
+export function textsOf({ cells }: SheetRow): readonly string[] {
+  if (cells !== lastCells) {
+    lastTexts = cells.map(textOf)
+    lastCells = cells
+  }
+  return lastTexts
 }
 
 /** Removes spreadsheet escapes: `="10.0.0.1"` prevents reformatting, and `'=…` prevents evaluation. */

@@ -8,7 +8,7 @@ import { normalizeWord } from '../cells/words.js'
 import type { Fields, Labelled } from '../rows.js'
 import type { Column } from './column-uses.js'
 import { type ColumnMeaning, normalizeHeader } from './header-words.js'
-import { type Cell, type SheetRow, textOf } from './sheet.js'
+import { type Cell, type SheetRow, textOf, textsOf } from './sheet.js'
 
 /** Other programs' names for the default VRF. */
 const defaultVrfNames: ReadonlySet<string> = new Set(['global', 'default'])
@@ -68,17 +68,18 @@ export class Columns {
 
 export class TableRow {
   readonly row: number
-  /** Cached, as cells are read repeatedly. */
-  readonly #texts = new Map<ColumnMeaning, string>()
+  readonly #texts: readonly string[]
 
   constructor(
     readonly columns: Columns,
     readonly source: SheetRow,
   ) {
     this.row = source.row
+    this.#texts = textsOf(source)
   }
 
   cell(meaning: ColumnMeaning, at: number = this.columns.at(meaning)): Cell {
+    if (at < 0) return null
     // `source.above` has the values of merged cells that start in an earlier row.
     const cell = this.source.cells[at] ?? null
     return cell === null && !unmergedMeanings.has(meaning)
@@ -97,14 +98,10 @@ export class TableRow {
 
   /** @returns '' if the cell is empty or the column is missing */
   text(meaning: ColumnMeaning): string {
-    if (!this.columns.has(meaning)) return ''
-    let text = this.#texts.get(meaning)
-    if (text === undefined) {
-      text = textOf(this.cell(meaning))
-      if (this.columns.isPhpipam) text = unescaped(text)
-      this.#texts.set(meaning, text)
-    }
-    return text
+    const at = this.columns.at(meaning)
+    if (at < 0) return ''
+    const text = this.#texts[at] || (this.source.above ? textOf(this.cell(meaning, at)) : '')
+    return this.columns.isPhpipam ? unescaped(text) : text
   }
 
   /** Like `text`, but returns null instead of ''. */
