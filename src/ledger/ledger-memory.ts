@@ -31,7 +31,7 @@ export function emptyState(rows: LedgerRows): LedgerState {
     holdings: new Holdings(rows, space, undo),
     numbers,
     deletions: new DeletionTable(undo),
-    countries: new CountryTable(),
+    countries: new CountryTable(undo),
     zones: new ZoneTable(undo),
     references,
     undo,

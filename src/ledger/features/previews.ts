@@ -15,7 +15,6 @@ import type { Cidr } from '../space/address/range.js'
 import type { NetworkNode } from '../space/networks/network-node.js'
 import { nodesWithin } from '../space/networks/tree-queries.js'
 import { keyToRevoke, seenKey } from './dns/updates/zone-keys.js'
-import { tokenToRevoke } from './identity/tokens.js'
 import { userToDelete } from './identity/users.js'
 import { prepareCreation } from './networks/network-creation.js'
 import { prepareDeletion } from './networks/network-deletion.js'
@@ -28,9 +27,6 @@ import {
   prepareSplit,
 } from './networks/network-reshaping.js'
 import { checkBlockLength } from './pools/blocks.js'
-import { poolToDelete } from './pools/pools.js'
-import { findCountry } from './regions/countries.js'
-import { findRegion } from './regions/regions.js'
 
 export type NetworkCommand =
   Command<`network.${'create' | 'resize' | 'split' | 'merge' | 'move' | 'delete'}`>
@@ -41,13 +37,9 @@ export type NetworkCommand =
  * must write nothing, and runs on the node's own ledger first.
  */
 const FIRST_CHECKS = {
-  'pool.delete': poolToDelete,
   'zone-key.delete': seenKey,
   'zone-key.revoke': keyToRevoke,
   'user.delete': userToDelete,
-  'api-token.revoke': tokenToRevoke,
-  'country.delete': findCountry,
-  'region.retire': (context, { id }) => findRegion(context, id),
 } satisfies { readonly [Type in Command['type']]?: FirstCheck<Command<Type>> }
 
 type FirstCheck<Checked> = (context: CommandContext, command: Checked) => object | Refused
@@ -70,6 +62,10 @@ export const PREVIEWS: ReadonlySet<string> = new Set([
     'webhook.delete',
     'share.revoke',
     'source.forget',
+    'pool.delete',
+    'api-token.revoke',
+    'country.delete',
+    'region.retire',
   ] satisfies Command['type'][]),
   ...Object.keys(FIRST_CHECKS),
 ])
@@ -81,7 +77,7 @@ export function needsOwnLedger({ type }: Pick<Command, 'type'>): boolean {
 
 /** Whether a copy of the state for the command's preview needs the rows that have ended, which can be most of it. */
 export function mayReadEnded(command: Command): boolean {
-  return !needsOwnLedger(command) && !isNetworkCommand(command)
+  return !needsOwnLedger(command) && command.type !== 'pool.delete' && !isNetworkCommand(command)
 }
 
 /** Decides whether a trial may run the rule of a command or step; see `Trial.admit`. @throws NeedsCopyError */

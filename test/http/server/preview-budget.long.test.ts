@@ -1,10 +1,18 @@
-// Every way to a preview waits for its turn, and only a preview that passes its first checks gets a copy of the state.
+// Every way to a preview waits for its turn, and only a large preview that passes its first checks gets a copy of the state.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { TurnQueue } from '../../../src/service/previews/turn-queue.js'
 import { t } from '../../support/tap.js'
 import { startScoped } from '../access/scoped.js'
 
 const STAYS = new AbortController().signal
+const LARGE_PREVIEW = 'DELETE sites/edge?with_contents=true&dry_run'
+
+/** The site `edge` has more hosts than a preview on the main thread may change. */
+async function addLargeSite(make: Awaited<ReturnType<typeof startScoped>>['make']): Promise<void> {
+  const { id } = await make('networks', { cidr: '10.3.0.0/16', site: 'edge' })
+  const steps = Array(334).fill({ allocate: { network_id: id } })
+  for (let part = 0; part < 3; part++) await make('transactions', { steps })
+}
 
 async function untilWaiting(queue: TurnQueue, count: number): Promise<void> {
   while (queue.waitingCount !== count) await sleep(1)
@@ -36,24 +44,43 @@ t.test('every kind of dry run waits for its turn, and asks the leader only once'
 
 t.test('refusals and small previews do not wait for a copy of the state', async t => {
   const { admin, anna, make, office } = await startScoped(t)
-  await make('ip-pools', { name: 'edge', pool_type: 'ipv4', cidr: '10.3.0.0/16' })
+  await addLargeSite(make)
   const { copies } = office.harness.service.previews
   const endTurn = await copies.take('another', STAYS)
-  const accepted = admin('DELETE /dry-run/api/v1/ip-pools/edge')
+  const accepted = admin(LARGE_PREVIEW)
   await untilWaiting(copies, 1)
   for (const name of ['nothing', 'edge']) {
-    const real = await anna(`DELETE ip-pools/${name}`)
-    t.has(await anna(`DELETE /dry-run/api/v1/ip-pools/${name}`), { status: real.status })
+    const real = await anna(`DELETE sites/${name}?with_contents=true`)
+    t.has(await anna(`DELETE sites/${name}?with_contents=true&dry_run`), { status: real.status })
   }
-  t.has(await admin('DELETE /dry-run/api/v1/ip-pools/nothing'), { status: 404 })
+  t.has(await admin('DELETE sites/nothing?dry_run'), { status: 404 })
   t.has(await admin('POST networks?dry_run', { cidr: '10.9.0.0/24' }), { status: 200 })
   endTurn()
   t.has(await accepted, { status: 200 })
 })
 
+t.test('the deletion of one object is previewed without a copy, and leaves the object', async t => {
+  const { admin, make, gateway } = await startScoped(t)
+  await make('ip-pools', { name: 'edge', pool_type: 'ipv4', cidr: '10.3.0.0/16' })
+  const token = await make('tokens', {})
+  const region = (await admin('POST /ipam/regions', { cidr: '10.5.23.0/24', region_name: 'Plant' }))
+    .json
+  const paths = [
+    '/api/v1/ip-pools/edge',
+    `/api/v1/tokens/${token.id}`,
+    `/ipam/regions/${region.region_id}?reason=test`,
+    '/ipam/countries/US',
+  ]
+  gateway.store.previewOnCopy = () => Promise.reject(new Error('A copy was made.'))
+  for (const path of paths) {
+    t.has(await admin(`DELETE /dry-run${path}`), { status: 200 }, path)
+    t.ok((await admin(`DELETE ${path}`)).status < 300, path)
+  }
+})
+
 t.test('copies draw on the memory budget, and their queue is bounded', async t => {
   const { admin, make, office, gateway } = await startScoped(t)
-  await make('ip-pools', { name: 'edge', pool_type: 'ipv4', cidr: '10.3.0.0/16' })
+  await addLargeSite(make)
   const { memory, previews } = office.harness.service
   const { store } = gateway
   const previewOnCopy = store.previewOnCopy.bind(store)
@@ -63,7 +90,7 @@ t.test('copies draw on the memory budget, and their queue is bounded', async t =
     return previewOnCopy(...question)
   }
   const endTurn = await previews.copies.take('another', STAYS)
-  const replies = Array.from({ length: 17 }, () => admin('DELETE /dry-run/api/v1/ip-pools/edge'))
+  const replies = Array.from({ length: 17 }, () => admin(LARGE_PREVIEW))
   const refused = await Promise.race(replies)
   t.match(refused, { status: 503, text: /Too many previews/ })
   t.equal(refused.headers.get('retry-after'), '2')

@@ -81,7 +81,7 @@ function checkScopes(context: CommandContext, scopes: readonly Scope[]): Refused
   return scopes.map(scope => checkScope(context, scope)).find(Boolean) ?? null
 }
 
-export function tokenToRevoke(
+function tokenToRevoke(
   { identities }: CommandContext,
   { id }: Command<'api-token.revoke'>,
 ): ApiToken | Refused {

@@ -99,7 +99,7 @@ export function updatePool(context: CommandContext, command: Command<'pool.updat
   return answer({ type: 'pool', network: after, figures: poolFigures(node) })
 }
 
-export function poolToDelete(
+function poolToDelete(
   context: CommandContext,
   { name, ifRevision }: Command<'pool.delete'>,
 ): NetworkNode | Refused {

@@ -79,7 +79,7 @@ export function deleteCountry(
   return done()
 }
 
-export function findCountry(
+function findCountry(
   { state }: CommandContext,
   { code, ifRevision }: { readonly code: string; readonly ifRevision: number | null },
 ): Country | Refused {

@@ -2,6 +2,7 @@
 // response that contains a region looks one up.
 
 import { OCTET_VALUES } from '../../space/networks/region-cidr.js'
+import type { UndoList } from '../../space/undo-list.js'
 import { defaultCountries } from './default-countries.js'
 import type { Country } from './entities.js'
 
@@ -12,7 +13,7 @@ export class CountryTable {
   /** Whether the countries are stored in the database. The built-in defaults are not, until the first edit. */
   private edited = false
 
-  constructor() {
+  constructor(private readonly undo: UndoList) {
     this.load(null)
   }
 
@@ -54,18 +55,27 @@ export class CountryTable {
 
   /** Called when the default countries are first written to the database. */
   markEdited(): void {
+    this.remember()
     this.edited = true
   }
 
   /** Adds or replaces a country. Its X range must not overlap another's. */
   put(country: Country): void {
+    this.remember()
     this.byId.set(country.id, country)
     this.rebuildByX()
   }
 
   delete(id: number): void {
+    this.remember()
     this.byId.delete(id)
     this.rebuildByX()
+  }
+
+  /** Call it before each change, so that a preview can take the change back. */
+  private remember(): void {
+    const former: readonly Country[] | null = this.edited ? this.all() : null
+    this.undo.push((): void => this.load(former))
   }
 
   private rebuildByX(): void {
