@@ -85,7 +85,7 @@ export class EntryFeed {
 }
 
 function encodeBatch({ entries, bytes: size }: Batch): EntryBatch {
-  const bytes = new Uint8Array(size)
+  const bytes = Buffer.allocUnsafe(size)
   const view = viewOf(bytes)
   let offset = 0
   const memberships: Membership[] = []
@@ -93,12 +93,12 @@ function encodeBatch({ entries, bytes: size }: Batch): EntryBatch {
     offset = writeEntry(bytes, view, offset, entry)
     if (entry.membership !== null) memberships.push(entry.membership)
   }
-  return { bytes, memberships }
+  return { latin1: bytes.toString('latin1'), memberships }
 }
 
-export function decodeBatch({ bytes, memberships }: EntryBatch): ApplyEntry[] {
+export function decodeBatch({ latin1, memberships }: EntryBatch): ApplyEntry[] {
   let changeCount = 0
-  return decodeEntries(bytes).map(entry => {
+  return decodeEntries(Buffer.from(latin1, 'latin1')).map(entry => {
     const membership = entry.kind === 'membership' ? memberships[changeCount++] : null
     assert(membership !== undefined, 'each membership entry comes with its membership')
     return withMembership(entry, membership)

@@ -69,7 +69,8 @@ export type StatusCopy = {
 
 /** Committed entries in the encoding of the log, and the membership after each membership entry among them. */
 export type EntryBatch = {
-  readonly bytes: Uint8Array
+  /** One character for each byte. A string crosses between threads in a third of the time that a buffer takes. */
+  readonly latin1: string
   readonly memberships: readonly Membership[]
 }
 
