@@ -4,7 +4,7 @@
 import { DamagedHistoryError } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { type BlockRow, ChangeBlock, type ChangeRaw } from './change-block.js'
-import { packChangePosition, parseChangeLine, revisionOf } from './change-encoding.js'
+import { packChangePosition, parseChangeLine, revisionOf, timeOfLine } from './change-encoding.js'
 
 export type { ChangeRaw }
 
@@ -110,6 +110,11 @@ export class ChangeLines {
 
   /** When the revision was written; null if history has no line of it. Opens no block. */
   timeOf(revision: number): number | null {
+    // Each write asks for its own revision, which on a busy node is nearly always still in memory.
+    const unwritten = this.#unwritten().findLast(
+      ({ position }) => revisionOf(position) === revision,
+    )
+    if (unwritten !== undefined) return timeOfLine(unwritten.line)
     const first = packChangePosition({ revision, n: 0 })
     const last = packChangePosition({ revision, n: Infinity })
     const block = this.#blockTime.get(first)
@@ -119,9 +124,7 @@ export class ChangeLines {
       if (at === -1) return null
       return block.first_ms + Number.parseFloat(block.times.slice(at + key.length))
     }
-    const raw =
-      this.#looseUp.get(first, last, 1) ??
-      this.#unwritten().find(({ position }) => revisionOf(position) === revision)
+    const raw = this.#looseUp.get(first, last, 1)
     return raw === undefined ? null : parseChangeLine(raw.line).timeMs
   }
 
