@@ -248,20 +248,6 @@ export function openSearchIndexDatabase(path: string | null): Database {
   return createSchema(open(path))
 }
 
-/**
- * Runs `work` in a transaction whose statement journals stay in memory, while large sorts still spill to disk. SQLite
- * 3.54 journals every page that an insert of several rows changes, which on disk is three times the index's own writes.
- * It reads `temp_store` for the journals as the transaction begins, and for a sort as that begins.
- */
-export function writeInTransaction<Result>(db: Database, work: () => Result): Result {
-  db.pragma('temp_store = MEMORY')
-  const transaction = db.transaction(() => {
-    db.pragma('temp_store = FILE')
-    return work()
-  })
-  return transaction.immediate()
-}
-
 /** This is the only connection, so it runs its own checkpoints. Large sorts may spill to disk. */
 function open(path: string): Database {
   // Hide hostnames from other local users. SQLite's side files inherit this file's mode.

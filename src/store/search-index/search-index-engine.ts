@@ -2,11 +2,12 @@
 // caught up with the state database, the query runs. Both happen in one read transaction on that database.
 import type { Allocation } from '../../ledger/index.js'
 import { removeDatabase } from '../directory-layout.js'
-import type { Database } from '../open.js'
+import { type Database, isDiskError } from '../open.js'
 import { ChangeScope } from '../reads/change-scope.js'
 import type { Occupant } from '../reads/reads.js'
 import { SearchIndexFailedError } from './errors.js'
 import { HistoryReader } from './indexing/history-reader.js'
+import { IndexTransaction } from './indexing/index-transaction.js'
 import { IndexUpdater } from './indexing/index-updater.js'
 import { OccupantRows } from './indexing/occupant-rows.js'
 import { ScopeTable } from './indexing/scope-table.js'
@@ -49,6 +50,7 @@ const CANDIDATE_ROWS_MAX = 1000
 
 type Tables = {
   readonly db: Database
+  readonly transaction: IndexTransaction
   readonly updater: IndexUpdater
   readonly scope: ScopeTable
   readonly addresses: AddressSearch
@@ -105,6 +107,17 @@ export class SearchIndexEngine {
   }
 
   close(): void {
+    try {
+      this.#tables?.transaction.commit()
+    } catch (error) {
+      // A full disk must not keep the node from stopping. The next start indexes the lost slices again.
+      if (!isDiskError(error)) throw error
+    } finally {
+      this.#closeWithoutCommit()
+    }
+  }
+
+  #closeWithoutCommit(): void {
     this.#tables?.db.close()
     this.#tables = null
   }
@@ -147,13 +160,20 @@ export class SearchIndexEngine {
     // The searches of the history use the in-memory database that the scope's table attaches.
     const scope = new ScopeTable(db)
     const changes = new ChangeSearch(db)
+    const transaction = new IndexTransaction(db)
     return {
       db,
+      transaction,
       elsewhere,
       scope,
       changes,
       actions: new ActionSearch(db, this.#state, changes),
-      updater: new IndexUpdater(db, { state: this.#state, rows: this.#rows, elsewhere }),
+      updater: new IndexUpdater(db, {
+        state: this.#state,
+        rows: this.#rows,
+        elsewhere,
+        transaction,
+      }),
       addresses: new AddressSearch(db),
       days: new DaySearch(db),
       hosts: new HostSearch(db),
@@ -164,7 +184,7 @@ export class SearchIndexEngine {
   }
 
   #discardIndex(): void {
-    this.close()
+    this.#closeWithoutCommit()
     if (this.#path !== null) removeDatabase(this.#path)
   }
 

@@ -7,16 +7,20 @@ const STEP: StepLimits = { pagesMax: 512, msMax: 20 }
 
 export class IndexVacuum {
   readonly #db: Database
+  readonly #commit: () => void
   #isRunning = false
 
-  constructor(db: Database) {
+  /** @param commit ends the open transaction, during which the file cannot shrink */
+  constructor(db: Database, commit: () => void) {
     this.#db = db
+    this.#commit = commit
   }
 
-  /** Call outside a transaction. @returns whether more remains */
+  /** @returns whether more remains */
   step(): boolean {
     this.#isRunning ||= isVacuumDue(fileSpaceOf(this.#db))
     if (!this.#isRunning) return false
+    this.#commit()
     vacuumStep(this.#db, STEP)
     this.#isRunning = fileSpaceOf(this.#db).freeBytes > 0
     if (!this.#isRunning) emptyWal(this.#db)

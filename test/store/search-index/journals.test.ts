@@ -1,12 +1,11 @@
 // The search index writes its own files and no temporary ones, with either version of SQLite.
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { IndexTransaction } from '../../../src/store/search-index/indexing/index-transaction.js'
 import { RowInserter } from '../../../src/store/search-index/indexing/row-inserter.js'
 import { ScopeTable } from '../../../src/store/search-index/indexing/scope-table.js'
-import {
-  openSearchIndexDatabase,
-  writeInTransaction,
-} from '../../../src/store/search-index/search-index-database.js'
+import { openSearchIndexDatabase } from '../../../src/store/search-index/search-index-database.js'
+import { fileSpaceOf } from '../../../src/store/vacuum/free-pages.js'
 import { t } from '../../support/tap.js'
 import { temporaryDirectory } from '../support.js'
 
@@ -17,7 +16,7 @@ const skip = !existsSync(COUNTERS) && 'this system does not count the bytes that
 const bytesWritten = (): number =>
   Number(/^wchar: (\d+)/m.exec(readFileSync(COUNTERS, 'utf8'))?.[1])
 
-t.test('rows that are scattered over an index are written once', { skip }, async t => {
+function openIndex(t: Parameters<typeof temporaryDirectory>[0]) {
   const db = openSearchIndexDatabase(join(temporaryDirectory(t), 'finder.db'))
   t.teardown(() => void db.close())
   new ScopeTable(db)
@@ -27,14 +26,33 @@ t.test('rows that are scattered over an index are written once', { skip }, async
     const scattered = (position: number) => (position * 7919) % 100_003
     audit.insert(positions.map(position => [position, null, 1, 1, scattered(position), null, null]))
   }
-  writeInTransaction(db, () => insert(1, 20_000))
+  return { db, insert, transaction: new IndexTransaction(db) }
+}
+
+t.test('pages that many slices change are written once', { skip }, async t => {
+  const { db, insert, transaction } = openIndex(t)
+  transaction.write(() => insert(1, 20_000))
+  transaction.commit()
   db.pragma('wal_checkpoint(TRUNCATE)')
   const before = bytesWritten()
-  writeInTransaction(db, () => {
-    insert(20_001, 2000)
-    t.equal(db.pragma('temp_store', { simple: true }), TEMP_STORE_FILE, 'a sort may spill to disk')
-  })
+  for (let slice = 0; slice < 10; slice++)
+    transaction.write(() => insert(20_001 + slice * 200, 200))
+  t.equal(db.pragma('temp_store', { simple: true }), TEMP_STORE_FILE, 'a sort may spill to disk')
+  transaction.commit()
   const written = bytesWritten() - before
   const logged = statSync(`${db.name}-wal`).size
   t.ok(written < 1.1 * logged, `${written} bytes were written, ${logged} of them to the log`)
+  const { bytes } = fileSpaceOf(db)
+  t.ok(logged < bytes, `the log has ${logged} bytes, and the whole index ${bytes}`)
+})
+
+t.test('a slice that fails keeps the uncommitted slices before it', async t => {
+  const { db, insert, transaction } = openIndex(t)
+  transaction.write(() => insert(1, 100))
+  const fail = () => {
+    insert(101, 100)
+    throw new Error('damaged history')
+  }
+  t.throws(() => transaction.write(fail), /damaged history/)
+  t.equal(db.prepare('SELECT count(*) FROM audit').pluck().get(), 100)
 })

@@ -53,6 +53,8 @@ async function openState(t: Test) {
     }
     const rows = () => {
       for (let reply = call(null); !reply.isCurrent || !reply.isTidy;) reply = call(null)
+      // Closing commits, so that another connection sees the rows.
+      engine.close()
       return indexRows(join(directory, name))
     }
     return { call, ask, rows }

@@ -14,10 +14,11 @@ import {
 } from '../occupant.js'
 import type { OtherVrfIndex } from '../other-vrf-index.js'
 import { RegionBits, regionKeyOf } from '../region-bits.js'
-import { OCCUPANT_INDEXES, writeInTransaction } from '../search-index-database.js'
+import { OCCUPANT_INDEXES } from '../search-index-database.js'
 import { AddressTable } from './address-table.js'
 import { ChangeTable } from './change-table.js'
 import { type HistoryBounds, HistoryReader } from './history-reader.js'
+import type { IndexTransaction } from './index-transaction.js'
 import { listingId } from './listing-row.js'
 import { ListingTable } from './listing-table.js'
 import type { OccupantRows } from './occupant-rows.js'
@@ -56,10 +57,12 @@ export type IndexUpdaterSources = {
   readonly rows: OccupantRows
   /** The index for VRFs other than the default. */
   readonly elsewhere: OtherVrfIndex
+  readonly transaction: IndexTransaction
 }
 
 export class IndexUpdater {
   readonly #db: Database
+  readonly #transaction: IndexTransaction
   readonly #rows: OccupantRows
   readonly #chain: HistoryReader
   readonly #addresses: AddressTable
@@ -76,9 +79,11 @@ export class IndexUpdater {
     readonly list: () => readonly number[]
   }
   #progress: Progress | null
+  #isBuildCommitted = false
 
-  constructor(db: Database, { state, rows, elsewhere }: IndexUpdaterSources) {
+  constructor(db: Database, { state, rows, elsewhere, transaction }: IndexUpdaterSources) {
     this.#db = db
+    this.#transaction = transaction
     this.#rows = rows
     this.#chain = new HistoryReader(state)
     this.#addresses = new AddressTable(db)
@@ -86,7 +91,7 @@ export class IndexUpdater {
     this.#changes = new ChangeTable(db, rows)
     this.#otherVrfs = elsewhere
     this.#regionBits = new RegionBits(db)
-    this.#vacuum = new IndexVacuum(db)
+    this.#vacuum = new IndexVacuum(db, () => transaction.commit())
     this.#progressRow = new ProgressRow(db)
     this.#progress = this.#progressRow.read()
     const add = db.prepare<[number]>('INSERT OR IGNORE INTO gone VALUES (?)')
@@ -125,7 +130,7 @@ export class IndexUpdater {
 
   /** Runs one slice. Call inside a transaction on the state. @param isSearchWaiting if so, history is left for later */
   advance(isSearchWaiting: boolean): void {
-    writeInTransaction(this.#db, () => {
+    this.#transaction.write(() => {
       const progress = this.#progress ?? this.#initialProgress()
       this.#saveProgress(this.#runSlice(progress, isSearchWaiting))
     })
@@ -135,10 +140,14 @@ export class IndexUpdater {
   tidy(): boolean {
     const progress = this.#progress
     if (progress?.phase !== 'changes') return false
-    const hasRowsToDelete = writeInTransaction(this.#db, () => {
+    const hasRowsToDelete = this.#transaction.write(() => {
       const isPruned = this.#prune(progress)
       return this.#purgeDeletedNetwork() || !isPruned
     })
+    // A crash must not undo the build, nor leave the index at a pruned change, from which it cannot continue.
+    const hasPruned = this.#progress?.prunedTo !== progress.prunedTo
+    if (hasPruned || !this.#isBuildCommitted) this.#transaction.commit()
+    this.#isBuildCommitted = true
     return this.#vacuum.step() || hasRowsToDelete
   }
 

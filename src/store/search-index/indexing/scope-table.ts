@@ -21,7 +21,7 @@ export class ScopeTable {
   #loaded: Visible['cidrs'] | null = null
 
   constructor(db: Database) {
-    // Not a TEMP table, which would keep `writeInTransaction` from changing `temp_store`.
+    // Not a TEMP table, which would keep `IndexTransaction` from changing `temp_store`.
     db.exec("ATTACH ':memory:' AS scope")
     // Spans do not overlap. `first` and `last` are keys of `listing`; the ids are those of `occupants`, for IPv4.
     db.exec(`CREATE TABLE scope.scope_spans (
