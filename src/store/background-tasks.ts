@@ -16,6 +16,8 @@ const CHECKPOINT_MS = 1000
 const WAL_BYTES_MAX = 128 << 20
 /** Below this size no checkpoint is needed, so a quiet node can delay starting the worker and save 20 MB. */
 const SMALL_WAL_BYTES = 8 << 20
+/** Most pages change many times in this much of the write-ahead log, and a checkpoint copies only their last version. */
+const COPY_BYTES_MIN = 32 << 20
 /** Far above what a scan of the largest state takes. */
 const SCAN_MS_MAX = 600_000
 /** Hashing reads the entire state. */
@@ -67,6 +69,7 @@ export class BackgroundTasks {
         intervalMs: options.checkpointMs ?? CHECKPOINT_MS,
         walPath: `${databasePath}-wal`,
         smallWalBytes: Math.min(SMALL_WAL_BYTES, walBytesMax),
+        copyBytesMin: Math.min(COPY_BYTES_MIN, walBytesMax),
         walBytesMax,
       },
       { ...dependencies, worker, slots },

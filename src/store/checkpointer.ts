@@ -18,6 +18,8 @@ export type CheckpointerOptions = {
   readonly walPath: string
   /** Up to this size the write-ahead log is never reset, and syncing it needs no worker. */
   readonly smallWalBytes: number
+  /** A periodic checkpoint only syncs the write-ahead log, until this much of it waits to be copied. */
+  readonly copyBytesMin: number
   /** Above this size the write-ahead log is reset, even if entries and scans have to wait for that. */
   readonly walBytesMax: number
 }
@@ -42,6 +44,8 @@ export class Checkpointer {
   #cancelTimer: () => void = () => {}
   #isStopped = false
   #pendingPages = 0
+  /** Whether a caller of `run` still waits for a copy, because it joined a checkpoint that only synced. */
+  #isCopyWanted = false
 
   constructor(
     options: CheckpointerOptions,
@@ -58,12 +62,13 @@ export class Checkpointer {
     return this.#durableIndex
   }
 
-  /** Starts a checkpoint, or joins the running one. Never rejects: failures go to `onFailure`. */
+  /** Starts a checkpoint that copies, or joins the running one. Never rejects: failures go to `onFailure`. */
   run(): Promise<void> {
+    this.#isCopyWanted = true
     return this.#runExclusive(() => this.#checkpoint())
   }
 
-  /** The pages of the write-ahead log that the last checkpoint could not copy, because a reader was in the way. */
+  /** The pages of the write-ahead log that the last checkpoint did not copy, usually because a reader was in the way. */
   pendingPages(): number {
     return this.#pendingPages
   }
@@ -148,9 +153,11 @@ export class Checkpointer {
 
   async #checkpoint(): Promise<void> {
     const { slots, appliedIndex } = this.#dependencies
-    const { smallWalBytes, walBytesMax } = this.#options
+    const { smallWalBytes, copyBytesMin, walBytesMax } = this.#options
     const indexBefore = appliedIndex()
-    const walBytes = await this.#copyWal()
+    const pagesMin = this.#isCopyWanted ? 0 : copyBytesMin / PAGE_BYTES
+    this.#isCopyWanted = false
+    const walBytes = await this.#copyWal(pagesMin)
     if (walBytes > walBytesMax) return this.#resetLargeWal(walBytes)
     // With nothing left to copy, a reset costs a single fsync, and it keeps the file of a quiet node small.
     const isIdle = appliedIndex() === indexBefore && this.#pendingPages === 0 && slots.active === 0
@@ -195,9 +202,12 @@ export class Checkpointer {
     return (await stat(walPath)).size
   }
 
-  /** Makes all applied entries durable, and copies them into the database file. @returns the log's size in bytes */
-  async #copyWal(): Promise<number> {
-    const report = await this.#dependencies.worker.call({ type: 'checkpoint' })
+  /**
+   * Makes all applied entries durable, and copies them into the database file if they take at least `pagesMin` pages.
+   * @returns the log's size in bytes
+   */
+  async #copyWal(pagesMin = 0): Promise<number> {
+    const report = await this.#dependencies.worker.call({ type: 'checkpoint', pagesMin })
     this.#pendingPages = report.walPages - report.movedPages
     this.#durableIndex = Math.max(this.#durableIndex, report.durableIndex)
     return report.walPages * PAGE_BYTES

@@ -66,11 +66,16 @@ t.test('a few entries become durable in the WAL, without writing the database fi
   const store = await openStore(t, directory, { checkpointMs: 5 })
   const writtenAt = () => statSync(join(directory, FOLDER, 'state.db')).mtimeMs
   const before = writtenAt()
-  store.apply(sampleEntries(30))
+  const entries = sampleEntries(60)
+  store.apply(entries.slice(0, 30))
   while (store.durableIndex() < 30) await sleep(5)
-  t.equal(writtenAt(), before)
+  t.equal(writtenAt(), before, 'before the worker has started')
+  await store.scans.stateHash(neverAborted)
+  await store.apply(entries.slice(30))
+  while (store.durableIndex() < 60) await sleep(5)
+  t.equal(writtenAt(), before, 'with the worker')
   cpSync(directory, copy, { recursive: true })
-  t.equal((await openStore(t, copy)).appliedIndex(), 30)
+  t.equal((await openStore(t, copy)).appliedIndex(), 60)
 })
 
 t.test('a scan that blocks the WAL checkpoint does not block the durable index', async t => {

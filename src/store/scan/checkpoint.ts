@@ -24,7 +24,7 @@ export class WorkerCheckpoints {
   }
 
   /**
-   * Syncs the WAL, then copies it into the database file.
+   * Syncs the WAL, then copies it into the database file if at least `pagesMin` pages wait for that.
    *
    * Reports as `durableIndex` the last Raft log index whose changes survive a power cut. It is read first, so everything
    * up to it is already committed, to the WAL or the database file. The explicit fsync then covers the WAL. Pages copied
@@ -32,14 +32,16 @@ export class WorkerCheckpoints {
    * restarting a fully copied WAL (sqlite.org/wal.html, Performance Considerations). So the index does not depend on this
    * copy, and advances even if a long scan keeps the copy from finishing.
    */
-  checkpoint(): CheckpointReport {
+  checkpoint(pagesMin: number): CheckpointReport {
     const durableIndex = readAppliedIndex(this.#db)
     syncPath(`${this.#db.name}-wal`)
+    const before = this.#run('NOOP')
+    const waitingPages = before.log - before.checkpointed
+    const shouldCopy = waitingPages >= pagesMin
     // A reader that starts on a fully copied WAL ignores the WAL and would not prevent its restart, so the pin moves
     // only while there are pages to copy.
-    const before = this.#run('NOOP')
-    if (before.checkpointed < before.log) this.#movePin()
-    const { log, checkpointed } = this.#run('PASSIVE')
+    if (shouldCopy && waitingPages > 0) this.#movePin()
+    const { log, checkpointed } = shouldCopy ? this.#run('PASSIVE') : before
     return { durableIndex, walPages: Math.max(0, log), movedPages: Math.max(0, checkpointed) }
   }
 

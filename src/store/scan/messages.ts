@@ -11,7 +11,8 @@ export type WorkerRequest =
   | { readonly type: 'next'; readonly scan: number }
   | { readonly type: 'close'; readonly scan: number }
   | { readonly type: 'hash'; readonly scan: number; readonly slice?: StateSlice | undefined }
-  | { readonly type: 'checkpoint' }
+  /** The write-ahead log is always synced, but copied only if at least `pagesMin` of its pages wait for that. */
+  | { readonly type: 'checkpoint'; readonly pagesMin: number }
   | ({ readonly type: 'reset' } & WalReset)
   /** Does nothing. The reply shows that the worker has opened the file. */
   | { readonly type: 'connect' }

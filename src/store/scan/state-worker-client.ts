@@ -18,8 +18,14 @@ export type StateWorkerDependencies = {
   readonly onFailure: (error: Error) => void
 }
 
-/** Requests that start a new read and so need a commit first. The others continue an existing one. */
-const NEW_READS: ReadonlySet<WorkerRequest['type']> = new Set(['open', 'hash', 'checkpoint'])
+/**
+ * Whether a request must see all applied entries, and so needs a commit first. A periodic checkpoint, which may skip the
+ * copy, settles for those that are committed, because every further commit writes the busiest pages again.
+ */
+function needsCommit(request: WorkerRequest): boolean {
+  if (request.type === 'checkpoint') return request.pagesMin === 0
+  return request.type === 'open' || request.type === 'hash'
+}
 
 export class StateWorker {
   readonly #options: WorkerOptions
@@ -43,7 +49,7 @@ export class StateWorker {
   /** @throws the request's error from the worker, or the reason why the worker is gone */
   call<R extends WorkerRequest>(request: R): Promise<WorkerAnswers[R['type']]> {
     try {
-      if (NEW_READS.has(request.type)) this.#dependencies.publish()
+      if (needsCommit(request)) this.#dependencies.publish()
     } catch (error) {
       return Promise.reject(error)
     }

@@ -29,7 +29,7 @@ async function answer(request: WorkerRequest): Promise<WorkerAnswers[WorkerReque
     case 'hash':
       return scans.hash(request.scan, request.slice)
     case 'checkpoint':
-      return checkpoints.checkpoint()
+      return checkpoints.checkpoint(request.pagesMin)
     case 'reset':
       return checkpoints.reset(request)
     case 'connect':

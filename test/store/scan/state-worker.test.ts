@@ -12,8 +12,8 @@ t.test('two callers can stop the worker at once', async t => {
     { databasePath: join(directory, 'state', '0-0', 'state.db'), cacheBytes: 1 << 20 },
     { publish: () => {}, onFailure: error => failures.push(error) },
   )
-  await worker.call({ type: 'checkpoint' })
+  await worker.call({ type: 'checkpoint', pagesMin: 0 })
   await t.resolves(Promise.all([worker.close(), worker.close()]))
   t.same(failures, [])
-  await t.rejects(worker.call({ type: 'checkpoint' }), /was stopped/)
+  await t.rejects(worker.call({ type: 'checkpoint', pagesMin: 0 }), /was stopped/)
 })
