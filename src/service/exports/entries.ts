@@ -118,10 +118,12 @@ function* networks(
     if (cidr !== null && !overlaps(cidr, network)) continue
     if (pool !== null && network.pool?.name !== pool) continue
     const isWithin = cidr === null || contains(cidr, network)
-    if (isWithin && !network.isOutside && filter.network(network, vrf))
+    if (isWithin && !network.isOutside && filter.network(network, vrf)) {
+      const vlan = reads.plan.vlanOf(network)
       yield* [networkEntry, regionEntry, ipPoolEntry]
-        .map(entryOf => entryOf(vrf.name, network, reads.plan.vlanOf(network), reads.plan))
+        .map(entryOf => entryOf(vrf.name, network, vlan, reads.plan))
         .filter(entry => entry !== null && kinds.has(entry.entry))
+    }
     const within = networkRange(isWithin ? network : cidr)
     const own = selection.handsOutAddresses
       ? networkEntry(vrf.name, network, null, reads.plan)
