@@ -3,7 +3,7 @@
 // includes the search index.
 // Environment (defaults): JOBS_ROWS (100000), the size of the imported file; JOBS_KIND (rich), or plain for rows without
 // MAC, owner and tag; JOBS_TURNS (1). COMPANY_ONLY selects jobs, and equal COMPANY_SITES, such as 50,50, one size.
-import { rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { measureCommand } from '../aged/costs.js'
@@ -14,7 +14,16 @@ import { inOrderOf, median, print } from '../statistics.js'
 import { copyCompany, killNodes, startNode } from './company-copies.js'
 import type { CompanyNode } from './company-node.js'
 
-const JOBS = ['import', 'repeat', 'export', 'list', 'backup', 'restore', 'restart'] as const
+const JOBS = [
+  'import',
+  'repeat',
+  'reparse',
+  'export',
+  'list',
+  'backup',
+  'restore',
+  'restart',
+] as const
 type Job = (typeof JOBS)[number]
 /** In seconds. */
 type Times = { readonly wall: number; readonly cli: number; readonly node: number }
@@ -61,6 +70,11 @@ async function runTurn(build: Build, sites: number, jobs: readonly Job[]): Promi
   const work: Record<Job, () => Promise<Times>> = {
     import: () => online('import', file, '--yes'),
     repeat: () => online('import', file, '--yes'),
+    // The node does not parse a file that it has just read. This one has the same rows, but other bytes.
+    reparse: () => {
+      appendFileSync(file, '\n')
+      return online('import', file, '--yes')
+    },
     export: () => online('export', exported),
     list: () => online('list', '-o', 'json'),
     backup: () => online('backup', backup),
