@@ -36,6 +36,9 @@ export type Deleted = Pick<Change, 'revision' | 'timeMs'> & {
   readonly idsWithoutDetails: ReadonlySet<number>
 }
 
+/** What else the deletion did. Noting it here spares the undo from parsing thousands of changes again. */
+type SideEffects = { readonly passedLabels: ReadonlySet<Change>; readonly hasGrantCuts: boolean }
+
 type Removal = Change & { readonly before: Image }
 
 /** Whether these are all the changes of a log entry that did nothing but delete networks or pools, and their contents. */
@@ -70,7 +73,10 @@ function isNumberPoolDeletion(changes: readonly Change[]): boolean {
   )
 }
 
-export function readDeleted(context: CommandContext, revision: number): Deleted | Refused {
+export function readDeleted(
+  context: CommandContext,
+  revision: number,
+): (Deleted & SideEffects) | Refused {
   const isPast = Number.isInteger(revision) && revision > 0 && revision < context.revision
   const changes = (isPast ? context.rows.changesOf(revision) : []) as readonly Removal[]
   const unknown = invalid('revision', revision, 'is not a deletion of networks that can be undone')
@@ -106,7 +112,8 @@ export function readDeleted(context: CommandContext, revision: number): Deleted 
   const idsWithoutDetails = new Set(plain.map(({ entityId }) => entityId))
   const timeMs = changes[0]?.timeMs ?? 0
   const userId = changes[0]?.origin.userId
-  return { revision, timeMs, userId, networks, vlans, vlanPools, idsWithoutDetails }
+  const sideEffects = { passedLabels: passed, hasGrantCuts: changes.some(isGrantCut) }
+  return { revision, timeMs, userId, networks, vlans, vlanPools, idsWithoutDetails, ...sideEffects }
 }
 
 export function changedSince(what: string): Refused {

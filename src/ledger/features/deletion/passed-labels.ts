@@ -35,11 +35,8 @@ export function passedLabelsOf(changes: readonly Change[], version: number): Rea
 }
 
 /** Call it once the deleted networks are restored. A network keeps a label that it would not inherit again. */
-export function takeLabelsBack(context: CommandContext, revision: number): void {
-  for (const { entityId, before } of passedLabelsOf(
-    context.networkChangesOf(revision),
-    context.version,
-  )) {
+export function takeLabelsBack(context: CommandContext, passed: ReadonlySet<Change>): void {
+  for (const { entityId, revision, before } of passed) {
     const node = context.space.node(entityId)
     if (node === null || node.parent === null || node.network.revision !== revision) continue
     const { network, parent } = node

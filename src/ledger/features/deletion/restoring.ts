@@ -61,8 +61,8 @@ export function undoDeletion(
     return refused === null
   })
   if (refused !== null) return refused
-  takeLabelsBack(context, revision)
-  returnGrants(context, grantCutsOf(context, revision))
+  takeLabelsBack(context, deleted.passedLabels)
+  if (deleted.hasGrantCuts) returnGrants(context, grantCutsOf(context, revision))
   if (context.version >= RESTORE_VERSION) recordUndoneDeletion(context, revision)
   const results = deleted.networks.map(
     ({ network }) => ({ type: 'network', network: restored.get(network.id) ?? network }) as const,

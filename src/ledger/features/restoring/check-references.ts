@@ -31,15 +31,28 @@ const checks: Record<ReferenceKind, ReferenceCheck | null> = {
   'pool-name': poolNames,
 }
 
+type CheckedField = readonly [field: string, check: ReferenceCheck]
+
+/** Remembered, because an undo may bring back thousands of hosts in one command. */
+const checkedFields = new Map<Subject['entity'], readonly CheckedField[]>()
+
+function checkedFieldsOf(entity: Subject['entity']): readonly CheckedField[] {
+  return checkedFields.getOrInsertComputed(entity, () =>
+    Object.entries(storedReferences[entity]).flatMap(([field, kind]): CheckedField[] => {
+      const check = checks[kind]
+      return check === null ? [] : [[field, check]]
+    }),
+  )
+}
+
 /** A value that the object still has is not checked, because writing it changes nothing. */
 export function checkReferences(
   context: CommandContext,
   subject: Subject,
   since: Moment,
 ): Refused | null {
-  for (const [field, kind] of Object.entries(storedReferences[subject.entity])) {
-    const reference = checks[kind]
-    if (reference === null) continue
+  for (const [field, reference] of checkedFieldsOf(subject.entity)) {
+    if (subject.old[field] == null) continue
     const valuesIn = (fields: Fields): readonly string[] =>
       fields[field] == null ? [] : reference.read(fields[field], field, fields)
     const kept = valuesIn(subject.current)

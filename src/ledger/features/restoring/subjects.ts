@@ -50,7 +50,7 @@ export function subjectOf(
     : targetOfStep(context, stored as Step, old)
   if (target === null) return null
   const { vrfId = DEFAULT_VRF_ID, current } = target
-  return { ...target, vrfId, old, current: fieldsOf(current ?? {}), isRestored }
+  return { ...target, vrfId, old, current: current ? fieldsOf(current) : {}, isRestored }
 }
 
 function targetOfStored(

@@ -243,3 +243,17 @@ t.test('the timestamps in the history are read back exactly', async t => {
   for (const timeMs of [0, Date.UTC(2024, 1, 29, 1, 2, 3, 4), Date.UTC(2100, 2, 1), TIME_MS_MAX])
     t.equal(parseIsoTime(isoTime(timeMs)), timeMs)
 })
+
+t.test('an undo reads the changes of the deletion once', async t => {
+  const world = company(allocate(3))
+  const undo = deleted(world)
+  const { rows } = world
+  const changesOf = rows.changesOf.bind(rows)
+  let readCount = 0
+  rows.changesOf = revision => {
+    readCount++
+    return changesOf(revision)
+  }
+  t.match(world.result(undo), { type: 'transaction' })
+  t.equal(readCount, 1)
+})
