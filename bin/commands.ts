@@ -1,6 +1,6 @@
 // Runs the command line of this process.
 import { once } from 'node:events'
-import { createProgram, exitCodes, onLongList, runProgram } from '../src/cli/index.js'
+import { createProgram, exitCodes, onLargeWork, runProgram } from '../src/cli/index.js'
 import { keepHeapSmall, localClusterCommands, localCommands } from '../src/cli/local/index.js'
 
 const { stdout, stderr } = process
@@ -30,7 +30,7 @@ stderr.on('error', () => {
   if (!isDaemon) process.exit(exitCodes.refused)
 })
 
-onLongList(() => void keepHeapSmall())
+onLargeWork(() => void keepHeapSmall())
 
 const program = createProgram(processIo, localCommands, localClusterCommands)
 // Default to failure, in case the event loop drains while the command is still pending.

@@ -34,7 +34,7 @@ const loadedAtFirstCall = {
   },
 }
 
-/** Splits src/node and src/scan into bundles loaded on demand, as most commands need neither. */
+/** Splits src/node, src/scan and the trial restore into bundles loaded on demand, as most commands need none of them. */
 const splitOffParts = {
   name: 'parts-apart',
   setup(build) {
@@ -42,6 +42,7 @@ const splitOffParts = {
       path: basename(dirname(path)),
       namespace: 'part',
     }))
+    build.onResolve({ filter: /\/trial-part\.js$/ }, () => ({ path: 'trial', namespace: 'part' }))
     build.onLoad({ filter: /./, namespace: 'part' }, loadedAsPart)
   },
 }
@@ -144,7 +145,7 @@ export async function bundle() {
     { ...parts, entryPoints: ['bin/commands.ts'], plugins: [splitOffParts, librariesApart] },
     {
       ...parts,
-      entryPoints: { node: 'src/node/index.ts' },
+      entryPoints: { node: 'src/node/index.ts', trial: 'src/cli/local/trial-part.ts' },
       plugins: [loadedAtFirstCall, librariesApart],
     },
     { ...parts, entryPoints: LIBRARIES_APART, plugins: [librariesApart] },

@@ -1,5 +1,5 @@
 // The source text of the bundle stays in the memory of every node.
-import { readFileSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { projectRoot } from '../support/processes.js'
 import { t } from '../support/tap.js'
@@ -11,4 +11,9 @@ t.test('the code that a node keeps in memory is ASCII', async t => {
     const source = readFileSync(join(projectRoot(), 'dist/program', name), 'utf8')
     t.same(source.match(/\P{ASCII}.{0,40}/gu) ?? [], [], name)
   }
+})
+
+t.test('a trial restore loads a small share of the code of a node', async t => {
+  const sizeOf = (name: string): number => statSync(join(projectRoot(), 'dist/program', name)).size
+  t.ok(sizeOf('trial.cjs') < sizeOf('node.cjs') / 4)
 })

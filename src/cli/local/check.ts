@@ -3,7 +3,7 @@
 import { Command } from 'commander'
 import { pathExists } from '../../lib/index.js'
 import type { BackupReport, DirectoryReport } from '../../node/index.js'
-import { CommandError, exitCodes, type ProcessIo } from '../index.js'
+import { announceLargeWork, CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './data-directory.js'
 import { describeRetention } from './trial-restore.js'
 
@@ -25,6 +25,7 @@ export function checkCommand({ stdout, environment }: ProcessIo): Command {
       if (file !== undefined && options.dataDir !== undefined)
         throw new CommandError('give either a backup or --data-dir, not both', exitCodes.usage)
       const { checkBackup, checkDirectory } = await import('../../node/index.js')
+      announceLargeWork()
       if (file !== undefined) {
         requireExists(file, 'file')
         const report = await checkBackup(file)

@@ -3,7 +3,7 @@
 import { Command } from 'commander'
 import { pathExists } from '../../lib/index.js'
 import type { RestoreResult } from '../../node/index.js'
-import { CommandError, exitCodes, type ProcessIo } from '../index.js'
+import { announceLargeWork, CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { accessNote, allocationNote, CONFIRM_DATA_OPTION } from './confirm-data.js'
 import {
   configuredNodeId,
@@ -49,6 +49,7 @@ export function restoreCommand(io: ProcessIo): Command {
     .action(async (file: string, options: RestoreOptions) => {
       if (!pathExists(file)) throw new CommandError(`there is no file ${file}`, exitCodes.usage)
       const { restoreDirectory, restoreOverData } = await import('../../node/index.js')
+      announceLargeWork()
       const { environment } = await withServiceVariables(options, io)
       const nodeId = options.nodeId ?? configuredNodeId(options, environment)
       const directory = dataDirectoryOf(options, environment)

@@ -2,11 +2,13 @@
 import { appendFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { RestoreVerdict } from '../../node/index.js'
+import { announceLargeWork } from '../index.js'
 
 export type { RestoreVerdict }
 
 export async function verdictOnFile(file: string): Promise<RestoreVerdict> {
-  const { tryRestore } = await import('../../node/index.js')
+  const { tryRestore } = await import('./trial-part.js')
+  announceLargeWork()
   return tryRestore(file)
 }
 
@@ -20,7 +22,7 @@ export async function verdictOnStream(
   download: (copy: (piece: Uint8Array) => Promise<void>) => Promise<unknown>,
 ): Promise<RestoreVerdict> {
   const { assertRoomForTrial, createCheckFolder, writableDirectory } = await import(
-    '../../node/index.js'
+    './trial-part.js'
   )
   let folder: string
   try {

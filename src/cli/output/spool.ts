@@ -5,6 +5,7 @@
 import { openSync, readSync, unlinkSync, writeSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { announceLargeWork } from '../large-work.js'
 
 /** Few enough that the garbage collector frees a batch while it is young. */
 const BATCH_ROWS = 100
@@ -73,17 +74,9 @@ export function* batchesOf<Row>(rows: Iterable<Row>, size = BATCH_ROWS): Generat
 /** All spools share one temporary file. It has no name, so it vanishes however the process ends. */
 let file: { readonly descriptor: number; size: number } | undefined
 
-let announceLongList = (): void => {}
-
-/** @param listener called once, when the first list of this process outgrows its memory */
-export function onLongList(listener: () => void): void {
-  announceLongList = listener
-}
-
 /** @returns a function that reads the block back */
 function store<Row>(block: readonly Row[]): () => readonly Row[] {
-  announceLongList()
-  announceLongList = () => {}
+  announceLargeWork()
   // Loading this module would slow down the start of every command.
   const { serialize, deserialize } = process.getBuiltinModule('node:v8')
   const read = storeBytes(serialize(block))
