@@ -1,6 +1,7 @@
 // The HTTP server. Listens immediately, holds requests while the node starts, then serves them.
 
 import type { AddressInfo } from 'node:net'
+import { prepareNetworkTexts } from '../service/index.js'
 import { App } from './app.js'
 import { createDispatcher } from './dispatcher.js'
 import { Limits } from './limits/limits.js'
@@ -51,6 +52,7 @@ export function createHttpServer(
   let app: App | null = null
   let unsubscribe = () => {}
   let closed: Promise<void> | null = null
+  const closing = new AbortController()
   const nodeHeaders = () => {
     const node = ['IPAM-Node', String(listenDependencies.node.nodeId)]
     const revision = String(app?.service.nodeView.appliedIndex() ?? 0)
@@ -60,6 +62,7 @@ export function createHttpServer(
   const listener = new Listener(options, { clock, log, metrics, nodeHeaders }, waitingRoom.hold)
 
   async function close(): Promise<void> {
+    closing.abort()
     await listener.stopAccepting()
     waitingRoom.refuseAll('it is stopping')
     app?.service.watchHub.close()
@@ -79,6 +82,8 @@ export function createHttpServer(
       })
       listener.handler = createDispatcher(startedApp, surfaces)
       waitingRoom.release(listener.handler)
+      // If this fails, the first search computes the texts itself, and reports the error.
+      prepareNetworkTexts(dependencies.service, closing.signal).catch(() => {})
     },
     refuse: why => waitingRoom.refuseAll(why),
     renewCertificate: () => listener.renewCertificate(),

@@ -200,7 +200,8 @@ export class PlanView extends NextFreeView {
 
   /** The VLAN that somebody gave the network; null if it has only a number, or none. */
   vlanOf({ subnet }: Pick<Network, 'subnet'>): Vlan | null {
-    return vlanOf(this.#context(), subnet)
+    const { numbers, space } = this.state()
+    return vlanOf({ rows: this.rows, numbers, space }, subnet)
   }
 
   /** The networks that name this VLAN, by id. */

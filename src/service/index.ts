@@ -305,7 +305,12 @@ export {
   type TermGroups,
   tagCountsIn,
 } from './search/candidates.js'
-export { labelTextsOf, networksForTerms, networksWithWords } from './search/network-texts.js'
+export {
+  labelTextsOf,
+  networksForTerms,
+  networksWithWords,
+  prepareNetworkTexts,
+} from './search/network-texts.js'
 export {
   matchesRecord,
   matchesTerms,

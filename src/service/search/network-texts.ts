@@ -1,8 +1,11 @@
 // Narrows a search for networks or ranges with texts that are kept between requests. Like the search index, it only
 // proposes candidates: each caller still applies its own rule to them.
+import { addAbortListener } from 'node:events'
 import {
   addressBits,
   type Cidr,
+  formatCidr,
+  type LabelKey,
   labelKeys,
   labelSlugOf,
   type Network,
@@ -11,13 +14,14 @@ import {
 } from '../../ledger/index.js'
 import { foldCase, valueAt } from '../../lib/index.js'
 import { beginningSpans, type Reads } from '../../store/index.js'
-import type { Access } from '../access.js'
+import type { Access, Client } from '../access.js'
 import { networksOverlapping } from '../exports/narrowing.js'
 import { GroupSummaries, hasGroups } from '../networks/group-summaries.js'
 import { inTreeOrder } from '../networks/tree-order.js'
+import type { Service } from '../service.js'
 import { sortInSlices } from '../sort-in-slices.js'
 import { type NetworkCandidates, visitInSlices } from '../time-slicer.js'
-import { searchableNetwork, searchableRange } from './search-matcher.js'
+import { searchableRange, textsOfNetwork } from './search-matcher.js'
 import type { SearchTerms, SearchWord } from './search-terms.js'
 
 /** A network with a longer text is a candidate for every search, so that the texts take little memory. */
@@ -35,6 +39,16 @@ type GroupText = {
 }
 
 const groupTexts = new GroupSummaries<GroupText>('description', textOfGroup)
+
+/** Computes the texts ahead of the first search. A search that comes earlier computes those that are still missing. */
+export async function prepareNetworkTexts(service: Service, signal: AbortSignal): Promise<void> {
+  const onGone: Client['onGone'] = listener => {
+    const subscription = addAbortListener(signal, () => listener(signal.reason))
+    return () => subscription[Symbol.dispose]()
+  }
+  const access = service.as({ address: null, userAgent: null, onGone }, 0)
+  await groupTexts.visit(access, () => {})
+}
 
 /**
  * The networks whose text has every word. The text covers a network's own fields, those of its ranges, its own and
@@ -90,41 +104,46 @@ async function findByText(access: Access, words: readonly string[]): Promise<Net
 }
 
 function textOfGroup(group: NetworkGroup, { view: { reads } }: Access): GroupText {
-  const lines = group.map(network => textOf(network, reads))
-  const vocabulary = [...new Set(lines.flatMap(line => line.split(' ')))].join(' ')
-  return { lines: lines.join(LINE_END), vocabulary, hasLongText: lines.includes(TOO_LONG) }
+  const labelTexts = new Map<string, string>()
+  const lines = group.map(network => textOf(network, reads, labelTexts))
+  const joined = lines.join(LINE_END)
+  const vocabulary = [...new Set(joined.split(/[ \n]/))].join(' ')
+  return { lines: joined, vocabulary, hasLongText: lines.includes(TOO_LONG) }
 }
 
-function textOf(network: Network, reads: Reads): string {
-  let text = ''
-  for (const part of partsOf(network, reads)) {
-    if (part) text += ` ${part}`
-    if (text.length > TEXT_CHARS_MAX) return TOO_LONG
+/** @param labelTexts keeps the text of each label, because neighbouring networks share most of theirs */
+function textOf(network: Network, reads: Reads, labelTexts: Map<string, string>): string {
+  const { id, vrfId, subnet } = network
+  let text = `${formatCidr(network)} ${reads.vrf(vrfId)?.name} ${textsOfNetwork(network).join(' ')}`
+  if (typeof subnet?.vlanId === 'number')
+    text += ` vlan ${subnet.vlanId} ${reads.plan.vlanOf(network)?.claim.name ?? ''}`
+  for (const key of labelKeys) {
+    const value = reads.plan.labelOf(id, key)
+    if (value === null) continue
+    const join = (): string => textsOfLabel(key, value, reads).join(' ')
+    text += ` ${labelTexts.getOrInsertComputed(`${key}=${value}`, join)}`
   }
-  return foldCase(text).replaceAll(LINE_END, ' ')
-}
-
-function* partsOf(network: Network, reads: Reads): Generator<string | null | undefined> {
-  const { label, texts, vlanId } = searchableNetwork(network)
-  yield* [label, ...texts, reads.vrf(network.vrfId)?.name]
-  if (typeof vlanId === 'number') yield* [`vlan ${vlanId}`, reads.plan.vlanOf(network)?.claim.name]
-  yield* labelTextsOf(network, reads)
-  for (const range of reads.plan.rangesOf(network.id)) {
+  for (const range of reads.plan.rangesOf(id)) {
+    if (text.length > TEXT_CHARS_MAX) break
     const { label, texts } = searchableRange(range)
-    yield* [label, ...texts]
+    text += ` ${label} ${texts.join(' ')}`
   }
+  return text.length > TEXT_CHARS_MAX ? TOO_LONG : foldCase(text).replaceAll(LINE_END, ' ')
 }
 
 /** The network's own and inherited labels, each as a tag, with its slug, and by its title. */
 export function labelTextsOf({ id }: Network, reads: Reads): string[] {
   return labelKeys.flatMap(key => {
     const value = reads.plan.labelOf(id, key)
-    if (value === null) return []
-    const tag = `${key}=${value}`
-    const slug = labelSlugOf(value)
-    const title = reads.catalogue().tagNamed(tag)?.details?.title
-    return [tag, ...(slug === value ? [] : [`${key}=${slug}`]), ...(title ? [title] : [])]
+    return value === null ? [] : textsOfLabel(key, value, reads)
   })
+}
+
+function textsOfLabel(key: LabelKey, value: string, reads: Reads): string[] {
+  const tag = `${key}=${value}`
+  const slug = labelSlugOf(value)
+  const title = reads.catalogue().tagNamed(tag)?.details?.title
+  return [tag, ...(slug === value ? [] : [`${key}=${slug}`]), ...(title ? [title] : [])]
 }
 
 function matchesOnlyAsText(word: SearchWord): boolean {

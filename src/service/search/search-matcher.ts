@@ -20,15 +20,14 @@ export type Searchable = AddressRange & {
 }
 
 export function searchableNetwork(network: Network, ...moreTexts: readonly string[]): Searchable {
-  const { family, description, subnet, tags } = network
-  const values = searchableValues(subnet?.customFields)
-  return {
-    ...networkRange(network),
-    family,
-    label: formatCidr(network),
-    texts: [description, subnet?.location, ...tags, ...values, ...moreTexts],
-    vlanId: subnet?.vlanId ?? null,
-  }
+  const { first, last } = networkRange(network)
+  const { family, subnet } = network
+  const texts = [...textsOfNetwork(network), ...moreTexts]
+  return { first, last, family, label: formatCidr(network), texts, vlanId: subnet?.vlanId ?? null }
+}
+
+export function textsOfNetwork({ description, subnet, tags }: Network): Searchable['texts'] {
+  return [description, subnet?.location, ...tags, ...searchableValues(subnet?.customFields)]
 }
 
 export function searchableRange(range: Range): Searchable {

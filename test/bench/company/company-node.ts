@@ -153,13 +153,19 @@ export class CompanyNode {
     return Math.max(0, (await settledThreadsTime(this.daemon.pid)) - start) / 1000
   }
 
-  /** Restarts the node if it keeps working on a cancelled request, which would count towards the next one. */
-  async #endCancelledWork(): Promise<void> {
-    for (let poll = 0; poll < IDLE_POLLS_MAX; poll++) {
+  /** @returns false if the node is still busy after the last poll */
+  async becomesIdle(pollsMax = IDLE_POLLS_MAX): Promise<boolean> {
+    for (let poll = 0; poll < pollsMax; poll++) {
       const before = threadsTime(this.daemon.pid)
       await sleep(POLL_MS)
-      if (threadsTime(this.daemon.pid) - before < IDLE_MICROSECONDS) return
+      if (threadsTime(this.daemon.pid) - before < IDLE_MICROSECONDS) return true
     }
+    return false
+  }
+
+  /** Restarts the node if it keeps working on a cancelled request, which would count towards the next one. */
+  async #endCancelledWork(): Promise<void> {
+    if (await this.becomesIdle()) return
     await this.daemon.end('SIGTERM')
     await this.start()
   }

@@ -30,6 +30,7 @@ const ONLY = new RegExp(process.env.COMPANY_ONLY ?? '')
 /** Some requests would take the older build minutes. */
 const OLDER_CAP_MS = 2000
 const CAP_MS = 20_000
+const START_POLLS_MAX = 100
 /** The writes to a notification have to wait for one. */
 const ENVIRONMENT = { IPAM_NOTIFICATIONS_REVIEW_EVERY: '1s' }
 
@@ -47,7 +48,8 @@ async function measureBuild(build: Build): Promise<void> {
   const capMs = build === thisBuild ? CAP_MS : OLDER_CAP_MS
   const isChosen = ({ name, isNew }: Operation) =>
     ONLY.test(name) && (build === thisBuild || !isNew)
-  // This request must not wait for the other node's start, during which this node could prepare for it.
+  // The background work of a start would count as work of the first request.
+  await large.becomesIdle(START_POLLS_MAX)
   const hasFirstSearch = PARTS.includes('pages') && isChosen(FIRST_SEARCH)
   const first = hasFirstSearch ? await measureRequests([large], [FIRST_SEARCH], 1, capMs) : []
   const isCompared = PARTS.includes('pages') || PARTS.includes('writes')

@@ -1,7 +1,10 @@
 // Searches and totals over all networks reuse what they know of the networks that have not changed.
 import type { Test } from 'tap'
+import { DEFAULT_VRF_ID } from '../../../src/ledger/index.js'
 import { t } from '../../support/tap.js'
+import { until } from '../../system/until.js'
 import { type Ask, listed, startScoped } from '../access/scoped.js'
+import { Harness } from '../harness.js'
 
 const NETWORK_COUNT = 600
 const CREATED_AT_ONCE = 200
@@ -58,6 +61,20 @@ t.test('after a change, only the networks near the changed one are read again', 
     const count = await readsOf(path)
     t.ok(count > 0 && count < NETWORK_COUNT / 2, `${path}: ${count} reads`)
   }
+})
+
+t.test('a server computes the texts of the networks before its first search', async t => {
+  const { admin, gateway } = await startLarge(t)
+  const rangeReads = countCalls(t, gateway.store.reads.plan, 'rangesOf')
+  const { server } = await new Harness(gateway).start()
+  t.teardown(() => server.close())
+  let count = 0
+  await until('every network has been read', () => {
+    count += rangeReads()
+    return count === gateway.store.reads.plan.networkCount(DEFAULT_VRF_ID)
+  })
+  await admin('GET search?q=nowhere')
+  t.ok(rangeReads() < NETWORK_COUNT / 10)
 })
 
 t.test('a search sees every change of what describes a network', async t => {
