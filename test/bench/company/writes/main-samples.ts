@@ -214,7 +214,8 @@ const pools: Scenario = [
   'allocateBlock',
   ['releaseBlock', { body: { allocated_cidr: '10.0.40.0/30' } }],
   'deleteIpPool',
-  'createNumberPool',
+  // NetBox's API creates a pool with the example's name.
+  ['createNumberPool', { fields: { name: 'offices' } }],
   'updateNumberPool',
   'allocateNumber',
   'updateNumber',
