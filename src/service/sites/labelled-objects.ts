@@ -13,6 +13,8 @@ import { tagValue } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
 import { occupantPages } from '../addresses/addresses.js'
 import { allPages } from '../all-pages.js'
+import { inTreeOrder } from '../networks/tree-order.js'
+import { networksIn } from '../time-slicer.js'
 
 export type Candidate = {
   readonly kind: CarrierKind
@@ -38,9 +40,15 @@ function candidate(
 /** Yields every object that may have one of the tags, so that the caller can pause between any two. */
 export function* candidatesFor(reads: Reads, tags: readonly string[]): Generator<Candidate> {
   const { plan } = reads
+  const isUsedOn = (kind: 'range' | 'allocation' | 'number'): boolean =>
+    tags.some(tag => reads.tagUses().count(tag, kind) > 0)
+  // Ranges and hosts usually inherit their site. Only if one has the label itself must all networks be searched.
+  const hasContents = isUsedOn('range') || isUsedOn('allocation')
+  const tagged = [...new Set(tags.flatMap(tag => plan.networksTagged(tag)))].sort(inTreeOrder)
+  const taggedByVrf = hasContents ? null : Map.groupBy(tagged, ({ vrfId }) => vrfId)
   for (const { id, details } of reads.vrfs()) {
     yield candidate('vrf', id, details, () => null)
-    for (const network of reads.networksInTreeOrder(id)) {
+    for (const network of networksIn(reads, id, taggedByVrf)) {
       yield candidate('network', network.id, network, () => placeOfNetwork(network))
       yield* contentsOf(reads, network, tags)
     }
@@ -50,7 +58,7 @@ export function* candidatesFor(reads: Reads, tags: readonly string[]): Generator
     const place = () => placeIn(reads, { ...reservation, ...networkRange(reservation) })
     yield candidate('reservation', reservation.id, reservation.details, place)
   }
-  const hasNumbers = tags.some(tag => reads.tagUses().count(tag, 'number') > 0)
+  const hasNumbers = isUsedOn('number')
   for (const { id: poolId, details } of plan.numberPools(numberKinds.names)) {
     yield candidate('number-pool', poolId, details, () => ({ poolId }))
     for (const claim of hasNumbers ? allPages(page => reads.numberPage(poolId, page)) : [])

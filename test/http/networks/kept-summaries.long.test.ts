@@ -130,6 +130,15 @@ t.test("a member's request for a site does not walk through all of her networks"
   }
 })
 
+t.test('the rename of a site reads only the networks that have its label', async t => {
+  const { admin, gateway } = await startLarge(t)
+  await admin('PATCH networks/net-4', { site: 'Rome' })
+  const rangeReads = countCalls(t, gateway.store.reads.plan, 'rangesOf')
+  const { json } = await admin('POST sites/rome/rename', { name: 'Milan' })
+  t.equal(json.changed.networks, 1)
+  t.ok(rangeReads() < NETWORK_COUNT / 10)
+})
+
 t.test('the teams of a site are those whose grant covers one of its networks', async t => {
   const { admin, make } = await startScoped(t)
   await make('vrfs', { name: 'lab' })
