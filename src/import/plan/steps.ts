@@ -145,6 +145,7 @@ function assignNonNull<Target extends object>(
   target: Target,
   fields: Record<string, unknown>,
 ): Target {
-  for (const name in fields) if (fields[name] !== null) Reflect.set(target, name, fields[name])
+  const writable = target as Record<string, unknown>
+  for (const name in fields) if (fields[name] !== null) writable[name] = fields[name]
   return target
 }
