@@ -20,7 +20,7 @@ const COMMANDS = [
   'list',
   'list -o wide --sort hostname',
   'network list --all-vrfs',
-  'record list corp.example --all -o csv',
+  'record list 10.in-addr.arpa --all -o csv',
   'history --limit 100000 -o json',
 ]
 
