@@ -150,7 +150,10 @@ async function downloadTo(
 ): Promise<Download> {
   const file = await openTemporaryFile(path, 0o600)
   try {
-    const download = await receive(await request(), io, bytes => writeAll(file, bytes))
+    const download = await receive(await request(), io, async bytes => {
+      await writeAll(file, bytes)
+      free(bytes)
+    })
     await file.sync()
     await file.close()
     return download
@@ -222,6 +225,12 @@ function sizeOf(response: Stream): number {
 async function writeAll(file: FileHandle, bytes: Uint8Array): Promise<void> {
   for (let offset = 0; offset < bytes.length;)
     offset += (await file.write(bytes, offset)).bytesWritten
+}
+
+/** A download creates so few objects that V8 would let tens of megabytes pile up, which the allocator then keeps. */
+function free({ buffer, byteLength }: Uint8Array): void {
+  const isOnlyView = buffer instanceof ArrayBuffer && buffer.byteLength === byteLength
+  if (isOnlyView) buffer.transfer(0)
 }
 
 async function syncDirectory(path: string): Promise<void> {
