@@ -1,5 +1,4 @@
 // Turns the bytes of an imported file into text. Libraries detect the encoding and decode it.
-import { isAscii } from 'node:buffer'
 import { createRequire } from 'node:module'
 import { stripVTControlCharacters } from 'node:util'
 import { FileRefused } from './refusal.js'
@@ -75,7 +74,6 @@ export function decode(bytes: Uint8Array, requested: Encoding | null = null): Te
 }
 
 function decodeAs(encoding: Encoding, bytes: Buffer): string {
-  if (encoding === 'utf-8') return new TextDecoder().decode(bytes)
   // A program that takes UTF-16 for ASCII may have appended a line feed of one byte.
   const whole = encoding.startsWith('utf-16') ? bytes.subarray(0, toEven(bytes.length)) : bytes
   const text = decoder().decode(whole, encoding)
@@ -92,8 +90,6 @@ function tidy(decoded: string): string {
 
 /** @throws FileRefused if the detector finds no text */
 function detect(bytes: Buffer): Omit<Text, 'text'> {
-  // Loading the detector takes longer than reading most files, and plain ASCII would give it nothing to look at.
-  if (isAscii(bytes) && !bytes.includes(0)) return { encoding: 'utf-8', guessed: false }
   const options = { includeEncodings: Object.keys(DETECTABLE), maxBytes: SAMPLE_BYTES_MAX }
   const name = detector().chardet.detect(sampleOf(bytes), options).encoding?.toLowerCase()
   const found = DETECTABLE[name ?? '']
