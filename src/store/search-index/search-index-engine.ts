@@ -75,6 +75,8 @@ export class SearchIndexEngine {
   readonly #chain: HistoryReader
   readonly #changeScope: ChangeScope
   #tables: Tables | null = null
+  /** Damaged history fails every attempt to index it. After a failure, each slice is therefore committed at once. */
+  #hasFailed = false
 
   /**
    * @param state only read from; stays open when the engine is closed
@@ -98,6 +100,10 @@ export class SearchIndexEngine {
     try {
       return this.#inStateTransaction(() => this.#step(request, checkDeadline))
     } catch (error) {
+      if (this.#tables?.transaction.hasRolledBack) {
+        this.#hasFailed = true
+        this.#closeWithoutCommit()
+      }
       const { code, syscall, message } = error as NodeJS.ErrnoException
       if (syscall !== undefined) throw new SearchIndexFailedError(message)
       if (!String(code).startsWith('SQLITE')) throw error
@@ -160,7 +166,7 @@ export class SearchIndexEngine {
     // The searches of the history use the in-memory database that the scope's table attaches.
     const scope = new ScopeTable(db)
     const changes = new ChangeSearch(db)
-    const transaction = new IndexTransaction(db)
+    const transaction = new IndexTransaction(db, { isEager: db.memory || this.#hasFailed })
     return {
       db,
       transaction,

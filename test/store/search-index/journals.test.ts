@@ -26,7 +26,7 @@ function openIndex(t: Parameters<typeof temporaryDirectory>[0]) {
     const scattered = (position: number) => (position * 7919) % 100_003
     audit.insert(positions.map(position => [position, null, 1, 1, scattered(position), null, null]))
   }
-  return { db, insert, transaction: new IndexTransaction(db) }
+  return { db, insert, transaction: new IndexTransaction(db, { isEager: false }) }
 }
 
 t.test('pages that many slices change are written once', { skip }, async t => {
@@ -44,15 +44,4 @@ t.test('pages that many slices change are written once', { skip }, async t => {
   t.ok(written < 1.1 * logged, `${written} bytes were written, ${logged} of them to the log`)
   const { bytes } = fileSpaceOf(db)
   t.ok(logged < bytes, `the log has ${logged} bytes, and the whole index ${bytes}`)
-})
-
-t.test('a slice that fails keeps the uncommitted slices before it', async t => {
-  const { db, insert, transaction } = openIndex(t)
-  transaction.write(() => insert(1, 100))
-  const fail = () => {
-    insert(101, 100)
-    throw new Error('damaged history')
-  }
-  t.throws(() => transaction.write(fail), /damaged history/)
-  t.equal(db.prepare('SELECT count(*) FROM audit').pluck().get(), 100)
 })

@@ -59,7 +59,7 @@ async function openState(t: Test) {
     }
     return { call, ask, rows }
   }
-  return { store, apply, openIndex }
+  return { store, apply, openIndex, directory }
 }
 
 t.test('an index holds the same rows whether it kept up or was built at once', async t => {
@@ -110,6 +110,26 @@ t.test('history that is pruned before it was indexed does not restart the build'
   }
   await apply([{ type: 'prune', ...limits, rowsMax: 1000 }])
   t.not(index.call(search).answer, null)
+  t.equal(JSON.stringify(index.rows()) === JSON.stringify(openIndex('at-once').rows()), true)
+})
+
+t.test('damaged history undoes the indexing of the occupants at most once', async t => {
+  const { apply, openIndex, directory } = await openState(t)
+  await apply(variedCommands)
+  const state = openDatabase(currentDatabasePath(directory) as string, {
+    mode: 'write',
+    cacheBytes: 1 << 20,
+  })
+  t.teardown(() => void state.close())
+  const newest = 'WHERE position = (SELECT max(position) FROM changes)'
+  state.exec(`UPDATE changes SET line = '?' || line ${newest}`)
+  const index = openIndex('index')
+  for (let attempt = 0; attempt < 2; attempt++) {
+    index.ask(search)
+    t.throws(() => index.ask(trend), { name: 'DamagedHistoryError' })
+  }
+  t.match(index.call(search), { hasOccupants: true }, 'a search is answered at once')
+  state.exec(`UPDATE changes SET line = substr(line, 2) ${newest}`)
   t.equal(JSON.stringify(index.rows()) === JSON.stringify(openIndex('at-once').rows()), true)
 })
 

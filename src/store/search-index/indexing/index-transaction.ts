@@ -10,22 +10,35 @@ const WORK_MS_MAX = 2000
 const WAL_BYTES_MAX = 32 << 20
 
 export class IndexTransaction {
+  /** Whether a slice has failed. What is cached about the index, such as the codes of names, may be wrong since. */
+  hasRolledBack = false
   readonly #db: Database
+  readonly #isEager: boolean
   #workMs = 0
 
-  constructor(db: Database) {
+  /** @param isEager commits every slice */
+  constructor(db: Database, { isEager }: { readonly isEager: boolean }) {
     this.#db = db
+    this.#isEager = isEager
   }
 
-  /** Runs `work` atomically: if it throws, only its own writes are rolled back. */
+  /**
+   * If `work` throws, the whole transaction is rolled back. A savepoint would spare the earlier slices, but makes
+   * indexing 40% slower, because SQLite then walks the savepoint's journal after every statement.
+   */
   write<Result>(work: () => Result): Result {
     const startMs = performance.now()
     if (!this.#db.inTransaction) this.#begin()
-    // Inside a transaction, the driver uses a savepoint.
-    const result = this.#db.transaction(work)()
-    this.#workMs += performance.now() - startMs
-    if (this.#workMs >= WORK_MS_MAX || this.#walBytes() >= WAL_BYTES_MAX) this.commit()
-    return result
+    try {
+      const result = work()
+      this.#workMs += performance.now() - startMs
+      if (this.#isCommitDue()) this.commit()
+      return result
+    } catch (error) {
+      this.hasRolledBack = true
+      if (this.#db.inTransaction) this.#db.exec('ROLLBACK')
+      throw error
+    }
   }
 
   commit(): void {
@@ -34,7 +47,7 @@ export class IndexTransaction {
   }
 
   /**
-   * The journals of statements and savepoints stay in memory, while large sorts still spill to disk. SQLite 3.54
+   * Statement journals stay in memory, while large sorts still spill to disk. SQLite 3.54
    * journals every page that an insert of several rows changes, which on disk is three times the index's own writes. It
    * reads `temp_store` for the journals as the transaction begins, and for a sort as that begins.
    */
@@ -44,7 +57,8 @@ export class IndexTransaction {
     this.#db.pragma('temp_store = FILE')
   }
 
-  #walBytes(): number {
-    return this.#db.memory ? 0 : statSync(`${this.#db.name}-wal`).size
+  #isCommitDue(): boolean {
+    if (this.#isEager || this.#workMs >= WORK_MS_MAX) return true
+    return statSync(`${this.#db.name}-wal`).size >= WAL_BYTES_MAX
   }
 }
