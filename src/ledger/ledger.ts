@@ -37,7 +37,7 @@ import type { TagUsesView } from './features/catalogue/tag-uses.js'
 import type { ZoneView } from './features/dns/zone-table.js'
 import { PendingRows } from './features/failures/pending-rows.js'
 import { freeNumbersOf } from './features/numbers/free-numbers.js'
-import { admitToTrial, needsOwnLedger, nextBlock } from './features/previews.js'
+import { admitToTrial, nextBlock } from './features/previews.js'
 import { RegionView } from './features/regions/region-view.js'
 import type { PruneScanRange } from './features/upkeep/commands.js'
 import { type PrunableClaimSearch, searchPast } from './features/upkeep/prune-ended.js'
@@ -99,7 +99,7 @@ export class Ledger {
 
   /**
    * The outcome that `execute` would give for a command that `isPreviewable` accepts. The rule really runs, and is then
-   * rolled back. After a throw, or if `needsOwnLedger` says so, the memory is left changed.
+   * rolled back. After a throw, the memory is left changed.
    * @param stamp its time is the cluster time
    */
   rehearse(request: Request, stamp: LogEntryStamp): Outcome {
@@ -108,15 +108,14 @@ export class Ledger {
 
   /** Like `rehearse`, for requests in consecutive log entries. Each sees the effects of the earlier ones. */
   rehearseAll(requests: readonly Request[], { revision, timeMs }: LogEntryStamp): Outcome[] {
-    const memory = requests.some(({ command }) => needsOwnLedger(command)) ? null : this.state
     const run = (): Outcome[] =>
       requests.map((one, index) => this.decide(one, { revision: revision + index, timeMs }))
-    return rolledBack(this.rows, memory, run)
+    return rolledBack(this.rows, this.state, run)
   }
 
   /**
-   * Like `rehearse`, but does only a limited amount of work, and can roll back the memory for every command.
-   * @returns null if the command is too large, or if `needsOwnLedger` and it passes its first checks
+   * Like `rehearse`, but does only a limited amount of work.
+   * @returns null if the command is too large
    */
   tryToRehearse(request: Request, stamp: LogEntryStamp, limits = TRIAL_LIMITS): Outcome | null {
     const run = (trial: Trial): Outcome => this.decide(request, stamp, trial)
@@ -376,10 +375,10 @@ export class Ledger {
     const replayed = request.idempotency && replayFor(context, request.idempotency)
     if (replayed?.ok) noteReplay(context, request.command, replayed.result)
     if (replayed !== null) return replayed
+    const ungranted = refuseUngranted(context, request.command)
+    if (ungranted === null) trial?.admit(context, request.command)
     const decision =
-      refuseUngranted(context, request.command) ??
-      trial?.admit(context, request.command) ??
-      runWithVersion(context, request.version, () => runRule(context, request))
+      ungranted ?? runWithVersion(context, request.version, () => runRule(context, request))
     // After a rule that threw has been fixed, it returns `internal-error` for the old command versions. Replaying the
     // log must then leave the same state as `refuseAsBug` did originally.
     if (!decision.ok && decision.refusal.code === 'internal-error')

@@ -1,7 +1,7 @@
 // An open state: its SQLite connection, its ledger (the rules and their in-memory data) and its background work.
 // Installing a snapshot opens a new one, and the store switches to it.
 import { setImmediate } from 'node:timers/promises'
-import { Ledger, needsOwnLedger } from '../ledger/index.js'
+import { Ledger } from '../ledger/index.js'
 import { type ApplyEntry, type SnapshotMark, type StateTime, systemClock } from '../raft/index.js'
 import { BackgroundTasks } from './background-tasks.js'
 import { applyEntries } from './batch.js'
@@ -216,14 +216,10 @@ export class LiveState {
   /** Runs a command's rule and rolls it back. @throws what a bug in the rule causes, after which the state is usable */
   preview(question: PreviewQuestion, method: PreviewMethod): Preview | null {
     const { commandSavepoint } = this.#rows
-    // Only a state in memory rehearses a whole command here. One in a file uses a worker.
-    const isDiscarded = method === 'rehearse' && needsOwnLedger(question.command)
-    const ledger = isDiscarded ? new Ledger(this.#rows) : this.#ledger
-    if (ledger !== this.#ledger) for (const _ of loadLedger(ledger, this.#db));
     this.#transaction.open()
     commandSavepoint.begin()
     try {
-      const preview = previewWith(ledger, method, question, this.appliedIndex)
+      const preview = previewWith(this.#ledger, method, question, this.appliedIndex)
       commandSavepoint.keep()
       this.#transaction.countEntries(0)
       return preview

@@ -40,11 +40,10 @@ export function decideSteps<Step>(
 }
 
 export function decideStep(context: CommandContext, step: StepCommand): Decision {
-  return (
-    refuseUngranted(context, step) ??
-    context.trial?.admit(context, step) ??
-    context.commands[step.type].rule(context, step)
-  )
+  const refused = refuseUngranted(context, step)
+  if (refused !== null) return refused
+  context.trial?.admit(context, step)
+  return context.commands[step.type].rule(context, step)
 }
 
 function tooMany(rows: number, rowsMax: number): Refused {

@@ -54,7 +54,6 @@ export type LedgerState = {
   readonly catalogue: Catalogue
   readonly tagUses: TagUses
   readonly numbers: NumberSpaces
-  /** Not covered by `undo`, because no bulk command or transaction changes countries. */
   readonly countries: CountryTable
   readonly deletions: DeletionTable
   readonly holdings: Holdings

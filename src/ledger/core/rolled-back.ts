@@ -2,10 +2,9 @@
 import type { LedgerState } from './command-context.js'
 import type { LedgerRows } from './ports.js'
 
-/** @param memory null to roll back only the rows */
 export function rolledBack<Result>(
   rows: LedgerRows,
-  memory: LedgerState | null,
+  memory: LedgerState,
   run: () => Result,
 ): Result {
   let result!: Result
@@ -14,7 +13,6 @@ export function rolledBack<Result>(
     return false
   }
   rows.atomically(() => {
-    if (memory === null) return attempt()
     const { cluster } = memory
     memory.undo.attempt(attempt)
     memory.cluster = cluster

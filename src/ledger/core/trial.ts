@@ -5,7 +5,6 @@ import { BATCH_BYTES, COMMAND_ROWS_MAX } from '../declarations/limits.js'
 import { jsonBytes, RuleInterruptedError } from './change-size.js'
 import type { CommandContext } from './command-context.js'
 import type { Command } from './commands.js'
-import type { Refused } from './decision.js'
 
 /** Ends a trial whose command must be previewed on a copy of the state. */
 export class NeedsCopyError extends RuleInterruptedError {
@@ -28,7 +27,7 @@ export const TRIAL_LIMITS: TrialLimits = {
   claims: 1000,
 }
 
-type Admit = (context: CommandContext, command: Command, trial: Trial) => Refused | null
+type Admit = (context: CommandContext, command: Command, trial: Trial) => void
 
 export class Trial {
   readonly #left: { -readonly [Name in keyof TrialLimits]: number }
@@ -51,10 +50,10 @@ export class Trial {
 
   /**
    * Call it after the permission check, and before the rule of the command or of one of its steps.
-   * @returns a refusal that the rule would give too, or null if the rule may run @throws NeedsCopyError
+   * @throws NeedsCopyError
    */
-  admit(context: CommandContext, command: Command): Refused | null {
-    return this.#admit(context, command, this)
+  admit(context: CommandContext, command: Command): void {
+    this.#admit(context, command, this)
   }
 
   /**

@@ -1,4 +1,4 @@
-// Says which commands have a preview, which of them need a copy of the state, and what a command would do to networks.
+// Says which commands have a preview, and what a command would do to networks.
 
 import { isFailure } from '../../lib/index.js'
 import { placeOfNetwork } from '../core/access/places.js'
@@ -9,13 +9,11 @@ import { checkMayAllocate } from '../core/claims/region-checks.js'
 import type { CommandContext } from '../core/command-context.js'
 import type { Command } from '../core/commands.js'
 import type { Refused } from '../core/decision.js'
-import { NeedsCopyError, type Trial } from '../core/trial.js'
+import type { Trial } from '../core/trial.js'
 import { parseCidr } from '../space/address/cidr-text.js'
 import type { Cidr } from '../space/address/range.js'
 import type { NetworkNode } from '../space/networks/network-node.js'
 import { nodesWithin } from '../space/networks/tree-queries.js'
-import { keyToRevoke, seenKey } from './dns/updates/zone-keys.js'
-import { userToDelete } from './identity/users.js'
 import { prepareCreation } from './networks/network-creation.js'
 import { prepareDeletion } from './networks/network-deletion.js'
 import type { Prepared } from './networks/network-effects.js'
@@ -32,68 +30,39 @@ export type NetworkCommand =
   Command<`network.${'create' | 'resize' | 'split' | 'merge' | 'move' | 'delete'}`>
 
 /**
- * The commands whose changes to the ledger's memory cannot be rolled back, so that they are previewed with a ledger
- * that is then discarded. Loading one is expensive, so each names the check with which its rule begins. That check
- * must write nothing, and runs on the node's own ledger first.
- */
-const FIRST_CHECKS = {
-  'zone-key.delete': seenKey,
-  'zone-key.revoke': keyToRevoke,
-  'user.delete': userToDelete,
-} satisfies { readonly [Type in Command['type']]?: FirstCheck<Command<Type>> }
-
-type FirstCheck<Checked> = (context: CommandContext, command: Checked) => object | Refused
-
-/**
- * The commands that have a preview, besides the steps of transactions. After those without a first check, the ledger's
- * memory can be rolled back, which the random walk checks.
+ * The commands that have a preview, besides the steps of transactions. Their changes to the ledger's memory must be
+ * pushed onto its undo list, which the random walk checks.
  */
 export const PREVIEWS: ReadonlySet<string> = new Set([
-  ...([
-    'transaction',
-    'bulk',
-    'network.split',
-    'network.delete-with-contents',
-    'site.delete',
-    'site.rename',
-    'deletion.undo',
-    'reservation.cancel',
-    'sightings.forget',
-    'webhook.delete',
-    'share.revoke',
-    'source.forget',
-    'pool.delete',
-    'api-token.revoke',
-    'country.delete',
-    'region.retire',
-  ] satisfies Command['type'][]),
-  ...Object.keys(FIRST_CHECKS),
-])
-
-/** Whether a preview of the command leaves the ledger's memory changed. */
-export function needsOwnLedger({ type }: Pick<Command, 'type'>): boolean {
-  return Object.hasOwn(FIRST_CHECKS, type)
-}
+  'transaction',
+  'bulk',
+  'network.split',
+  'network.delete-with-contents',
+  'site.delete',
+  'site.rename',
+  'deletion.undo',
+  'reservation.cancel',
+  'sightings.forget',
+  'webhook.delete',
+  'share.revoke',
+  'source.forget',
+  'pool.delete',
+  'zone-key.delete',
+  'zone-key.revoke',
+  'user.delete',
+  'api-token.revoke',
+  'country.delete',
+  'region.retire',
+] satisfies Command['type'][])
 
 /** Whether a copy of the state for the command's preview needs the rows that have ended, which can be most of it. */
 export function mayReadEnded(command: Command): boolean {
-  return !needsOwnLedger(command) && command.type !== 'pool.delete' && !isNetworkCommand(command)
+  return command.type !== 'pool.delete' && !isNetworkCommand(command)
 }
 
-/** Decides whether a trial may run the rule of a command or step; see `Trial.admit`. @throws NeedsCopyError */
-export function admitToTrial(
-  context: CommandContext,
-  command: Command,
-  trial: Trial,
-): Refused | null {
-  if (needsOwnLedger(command)) {
-    const check = FIRST_CHECKS[command.type as keyof typeof FIRST_CHECKS] as FirstCheck<Command>
-    const target = check(context, command)
-    if (isFailure(target)) return target as Refused
-    throw new NeedsCopyError()
-  }
+/** Charges a trial for what a command or step reads before its first change; see `Trial.admit`. @throws NeedsCopyError */
+export function admitToTrial(context: CommandContext, command: Command, trial: Trial): void {
   for (const { liveClaims } of reshapedNodesOf(context, command)) trial.spend('claims', liveClaims)
-  return null
 }
 
 function isNetworkCommand(command: Command): command is NetworkCommand {

@@ -60,12 +60,16 @@ t.test('refusals and small previews do not wait for a copy of the state', async 
 })
 
 t.test('the deletion of one object is previewed without a copy, and leaves the object', async t => {
-  const { admin, make, gateway } = await startScoped(t)
+  const { admin, make, office, gateway } = await startScoped(t)
   await make('ip-pools', { name: 'edge', pool_type: 'ipv4', cidr: '10.3.0.0/16' })
   const token = await make('tokens', {})
   const region = (await admin('POST /ipam/regions', { cidr: '10.5.23.0/24', region_name: 'Plant' }))
     .json
+  await make('zones', { name: 'lab.example' })
+  await make('zones/lab.example/keys', { name: 'certs', names: ['*'], types: ['TXT'] })
   const paths = [
+    '/api/v1/zones/lab.example/keys/certs',
+    `/api/users/${office.user('anna').id}`,
     '/api/v1/ip-pools/edge',
     `/api/v1/tokens/${token.id}`,
     `/ipam/regions/${region.region_id}?reason=test`,

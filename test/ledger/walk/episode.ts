@@ -4,7 +4,6 @@ import { deepStrictEqual } from 'node:assert'
 import {
   type Command,
   Ledger,
-  needsOwnLedger,
   type Outcome,
   PROMISE_VERSION,
   RESTORE_VERSION,
@@ -146,13 +145,11 @@ export class Episode {
     const decoded = decodeRequest(encodeRequest(request))
     deepStrictEqual(decoded, request, `the codec changes the request ${wish.command.type}`)
 
-    if (needsOwnLedger(wish.command)) this.#rows.flush()
     const before = this.#describe()
     const preview = previewOf(this.ledger, decoded, timeMs)
-    const stored = { db: this.#db, rows: this.#rows }
     if (abandoned !== undefined)
-      rehearsalOf(this.ledger, { ...decoded, command: abandoned }, { revision, timeMs }, stored)
-    const rehearsed = rehearsalOf(this.ledger, decoded, { revision, timeMs }, stored)
+      rehearsalOf(this.ledger, { ...decoded, command: abandoned }, { revision, timeMs })
+    const rehearsed = rehearsalOf(this.ledger, decoded, { revision, timeMs })
     const written = (rehearsed ?? abandoned) && differenceOf(this.#describe(), before)
     if (written) throw new Error(`a preview before ${wish.command.type} changed: ${written}`)
     const judgeRehearsal = watchRehearsal(this.ledger, decoded, rehearsed)

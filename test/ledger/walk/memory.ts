@@ -117,6 +117,7 @@ export function memoryLines(ledger: Ledger): string[] {
       .zones()
       .all()
       .map(({ changed: _, floor: __, serialOffset: ___, ...zone }) => zone),
+    zoneKeys: ledger.zones().keys(),
     deletions: ledger.hasPendingDeletions(),
   }
   const lines = Object.entries(cached).map(([what, value]) => `${what} ${inspect(value, inFull)}`)

@@ -8,7 +8,6 @@ import {
   isPreviewable,
   Ledger,
   type LogEntryStamp,
-  needsOwnLedger,
   type Outcome,
   type Request,
 } from '../../../src/ledger/index.js'
@@ -17,13 +16,11 @@ import { SqliteRows } from '../../../src/store/rows.js'
 import { hashState } from '../../../src/store/scan/state-hash.js'
 import type { Draw } from './draw.js'
 import { commandTypes, drawCommand } from './generators.js'
-import { differenceOf, loadLedger, memoryLines } from './memory.js'
+import { differenceOf, memoryLines } from './memory.js'
 
 const ABANDONED_RATE = 0.2
 const TRIAL_CHANGES_MAX = 7
-const TYPES_ROLLED_BACK = commandTypes.filter(
-  type => isPreviewable({ type }) && !needsOwnLedger({ type }),
-)
+const TYPES_ROLLED_BACK = commandTypes.filter(type => isPreviewable({ type }))
 
 export class Twin {
   readonly rows: SqliteRows
@@ -60,12 +57,11 @@ export function abandonedPreview(draw: Draw, version: number): Command | null {
   return commandVersionOf(command) <= version ? command : null
 }
 
-/** Flush the rows first if `needsOwnLedger`. null if the command has no preview. Like a dry run, it ignores the idempotency key. */
+/** null if the command has no preview. Like a dry run, it ignores the idempotency key. */
 export function rehearsalOf(
   ledger: Ledger,
   request: Request,
   stamp: LogEntryStamp,
-  { db, rows }: { readonly db: Database; readonly rows: SqliteRows },
 ): Outcome | null {
   if (!isPreviewable(request.command)) return null
   const timeMs = stamp.timeMs + (ledger.cluster()?.time?.addedMs ?? 0)
@@ -75,10 +71,7 @@ export function rehearsalOf(
   ] as const
   // The limit is so low that many trials give up partway, each time at another change.
   const limits = { ...TRIAL_LIMITS, changes: stamp.revision % TRIAL_CHANGES_MAX }
-  const tried = ledger.tryToRehearse(...question, limits)
-  if (tried !== null) return tried
-  const used = needsOwnLedger(request.command) ? loadLedger(db, rows) : ledger
-  return used.rehearse(...question)
+  return ledger.tryToRehearse(...question, limits) ?? ledger.rehearse(...question)
 }
 
 /**

@@ -124,12 +124,14 @@ export class Identities implements IdentityView {
   }
 
   /** Also deletes the user's API tokens and grants. */
-  deleteUser({ id, username }: User): void {
+  deleteUser(user: User): void {
+    const { id, username } = user
     for (const grant of this.access.grantsTo({ userId: id, teamId: null }))
       this.access.deleteGrant(grant)
     this.#forgetIdentity(id)
     this.access.forgetRights(id)
     for (const token of this.apiTokensOf(id)) this.deleteApiToken(token)
+    this.#undo.push((): void => this.#putUser(user))
     this.#users.delete(id)
     this.#userIdsByName.delete(nameKey(username))
     this.#rows.users.delete(id)

@@ -3,6 +3,7 @@
 import { isInZone, isReverseName, reverseZoneNamesOf } from '../../core/dns/names.js'
 import { type Cidr, cidrContains } from '../../space/address/range.js'
 import { UndoList } from '../../space/undo-list.js'
+import { UndoableMap } from '../../space/undoable-map.js'
 import type { NameRows, Zone } from './entities.js'
 import { NameTree } from './name-tree.js'
 import type { ZoneKey } from './updates/entities.js'
@@ -25,8 +26,7 @@ const RECENT_CHANGES_MAX = 4096
 export class ZoneTable {
   readonly #byName = new Map<string, Zone>()
   readonly #namesById = new Map<number, string>()
-  /** Their commands are no steps, so nothing has to take them back. */
-  readonly #keysByName = new Map<string, readonly ZoneKey[]>()
+  readonly #keysByName: Map<string, readonly ZoneKey[]>
   /** Built on demand and cleared on every change. */
   #list: readonly Zone[] | null = null
   // These three indexes are built when they are first needed, and kept up to date from then on.
@@ -39,7 +39,9 @@ export class ZoneTable {
   /** Read on demand. */
   readonly #hasType = new Map<string, boolean>()
 
-  constructor(private readonly undo: UndoList) {}
+  constructor(private readonly undo: UndoList) {
+    this.#keysByName = new UndoableMap(undo)
+  }
 
   /** A table apart from any ledger. */
   static of(zones: readonly Zone[]): ZoneTable {

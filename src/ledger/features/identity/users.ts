@@ -111,7 +111,7 @@ export function updateUser(context: CommandContext, command: Command<'user.updat
   return replaceUser(context, action, old, user)
 }
 
-export function userToDelete(
+function userToDelete(
   context: CommandContext,
   { id, ifRevision }: Command<'user.delete'>,
 ): User | Refused {

@@ -93,7 +93,7 @@ export function deleteZoneKey(
  * The owner also revokes the key in zones that they no longer manage, because a later grant would otherwise revive a
  * leaked secret. Other members are refused whatever zones the key has, which reveals no hidden zone.
  */
-export function keyToRevoke(
+function keyToRevoke(
   context: CommandContext,
   command: Command<'zone-key.revoke'>,
 ): ZoneKey | Refused {
@@ -148,7 +148,7 @@ function addRow(
   return answer({ type: 'zone-key', key })
 }
 
-export function seenKey(
+function seenKey(
   context: CommandContext,
   command: Command<'zone-key.delete' | 'zone-key.revoke'>,
 ): ZoneKey | Refused {
