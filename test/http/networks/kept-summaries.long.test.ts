@@ -55,7 +55,9 @@ t.test('after a change, only the networks near the changed one are read again', 
     '/api/ipam/ip-addresses/?limit=1&status=active',
   ]) {
     await readsOf(path)
-    await make('vrfs', { name: `lab${path.length}` })
+    const vrf = await make('vrfs', { name: `lab${path.length}` })
+    await admin(`PATCH vrfs/${vrf.id}`, { description: 'Lab' })
+    await admin('POST /api/tags', { name: `tag${path.length}` })
     await make('allocations', { network_id: 'net-3' })
     await admin('PATCH networks/net-3', { description: `${path.length} letters` })
     const count = await readsOf(path)
