@@ -51,14 +51,19 @@ export class SharedWires {
   readonly #places: { first: number; last: number; readonly network: Network }[] = []
 
   /**
-   * @param sharers all scopes, also those that name nothing
+   * @param sharers at least the scopes that name a place
    * @param servingAt the network whose scope serves an address
+   * @param scoped the networks of all scopes, if `sharers` omits some. It is rarely needed.
    */
-  constructor(sharers: readonly Sharer[], servingAt: (address: number) => Network | null) {
+  constructor(
+    sharers: readonly Sharer[],
+    servingAt: (address: number) => Network | null,
+    scoped = (): Network[] => sharers.map(({ network }) => network),
+  ) {
     const named = sharers
       .flatMap(({ network, places }) => places.map(cidr => ({ network, ...wirePlaceOf(cidr) })))
       .sort((a, b) => a.first - b.first || a.network.id - b.network.id)
-    const inside = lazy(() => sharers.map(({ network }) => network).sort(byAddress))
+    const inside = lazy(() => scoped().sort(byAddress))
     for (const place of named) {
       const { network, first, last } = place
       const [serving, earlier] = [servingAt(first), this.#places.at(-1)]
@@ -107,8 +112,10 @@ export class SharedWires {
 const known = new WeakMap<readonly NetworkNode[], SharedWires>()
 
 export function sharedWiresOf(space: AddressSpace): SharedWires {
-  const { all } = space.scoped
-  const wires = known.get(all) ?? new SharedWires(sharersOf(all), ip => servingAt(space, ip))
+  const { all, sharing } = space.scoped
+  const scoped = (): Network[] => all.map(({ network }) => network)
+  const wires =
+    known.get(all) ?? new SharedWires(sharersOf([...sharing]), ip => servingAt(space, ip), scoped)
   known.set(all, wires)
   return wires
 }
@@ -119,9 +126,11 @@ export function sharedWiresWith(
   node: NetworkNode,
   places: readonly string[],
 ): SharedWires {
-  const others = sharersOf(space.scoped.all.filter(other => other !== node))
+  const others = sharersOf([...space.scoped.sharing].filter(other => other !== node))
   const sharers = [...others, { network: node.network, places }]
-  return new SharedWires(sharers, ip => servingAt(space, ip, node))
+  const scoped = (): Network[] =>
+    [...new Set(space.scoped.all).add(node)].map(({ network }) => network)
+  return new SharedWires(sharers, ip => servingAt(space, ip, node), scoped)
 }
 
 function sharersOf(nodes: readonly NetworkNode[]): Sharer[] {

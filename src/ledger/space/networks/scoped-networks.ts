@@ -1,4 +1,5 @@
 // The networks that have a DHCP scope.
+import type { DhcpScope } from '../../core/dhcp/scope.js'
 import type { NetworkNode } from './network-node.js'
 
 /** Is told when a scope is added or removed, also during a rollback. A changed scope is removed and added again. */
@@ -8,6 +9,8 @@ export interface ScopeObserver {
 
 export class ScopedNetworks {
   observer: ScopeObserver | null = null
+  /** Those whose scope names other places on its wire, in no fixed order. */
+  readonly sharing = new Set<NetworkNode>()
   readonly #nodes = new Set<NetworkNode>()
   #list: readonly NetworkNode[] | null = null
 
@@ -21,11 +24,15 @@ export class ScopedNetworks {
     if (node.network.dhcp === undefined) return
     if (!this.#nodes.has(node)) this.observer?.countScope(node, 1)
     this.#nodes.add(node)
+    const scope: DhcpScope = JSON.parse(node.network.dhcp)
+    if (scope.sharesWireWith?.length) this.sharing.add(node)
+    else this.sharing.delete(node)
     this.#list = null
   }
 
   delete(node: NetworkNode): void {
     if (!this.#nodes.delete(node)) return
+    this.sharing.delete(node)
     this.observer?.countScope(node, -1)
     this.#list = null
   }

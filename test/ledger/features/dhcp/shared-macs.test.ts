@@ -1,5 +1,6 @@
 // A MAC with several leases gets no static address, whoever asks and by whatever command.
 
+import type { LedgerState } from '../../../../src/ledger/core/command-context.js'
 import { COMMAND_VERSION } from '../../../../src/ledger/index.js'
 import { t } from '../../../support/tap.js'
 import { client, lease, serve, stopServing, withMac } from '../../dhcp-commands.js'
@@ -81,4 +82,16 @@ t.test('it is the same in another network of the wire', async t => {
   const drawn = new Caller(world, MAX).tries(withMac(2, '10.0.1.6', { networkId }))
   t.match(drawn, /^not-granted/, "a member cannot draw the other network's client")
   t.has(world.allocation(renew(id, null)), { expiresMs: null }, 'two leases of one client are one')
+})
+
+t.test('the shared wires are built only from the scopes that name a place', async t => {
+  const world = shared()
+  const { space } = Reflect.get(world.ledger, 'state') as LedgerState
+  world.result(network('10.0.1.0/24'))
+  for (const sharesWireWith of [['10.0.0.0/24'], [], ['10.0.0.0/24']]) {
+    world.result(serve(3, { sharesWireWith }))
+    t.equal(space.scoped.sharing.size, sharesWireWith.length)
+  }
+  world.result(stopServing(3))
+  t.equal(space.scoped.sharing.size, 0)
 })
