@@ -2,7 +2,6 @@
 
 export { rangeOfOccupant } from '../ledger/index.js'
 export { checkStateInProcess } from './check/check-in-process.js'
-export { checkStateInThread } from './check/check-in-thread.js'
 export type { CheckOptions, CheckReport } from './check/check-state.js'
 export { checkState, checkStateFile } from './check/check-state.js'
 export type { CheckArea, CheckFinding } from './check/findings.js'

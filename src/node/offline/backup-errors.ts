@@ -3,7 +3,7 @@ import { NoRoomError } from '../../store/index.js'
 
 /** Errors of a program that is older than the backup or lacks SQLite, and of an unsuitable file system. */
 const ENVIRONMENT_UNFIT = /this program knows|SQLite is not compiled|has no shared memory/
-const MACHINE_CODES = /^ERR_WORKER_|^SQLITE_(?:FULL|IOERR|CANTOPEN|NOMEM|BUSY|READONLY)/
+const MACHINE_CODES = /^SQLITE_(?:FULL|IOERR|CANTOPEN|NOMEM|BUSY|READONLY)/
 
 export function saysNothingOfBackup(error: NodeJS.ErrnoException): boolean {
   if (error instanceof NoRoomError || error.syscall !== undefined) return true

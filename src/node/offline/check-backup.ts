@@ -1,5 +1,5 @@
 // Verifies a backup: every byte of the file, and then the state inside it, as `ipam check` does.
-import { rm, stat } from 'node:fs/promises'
+import { rm } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import type { BackupHeader } from '../../backup/index.js'
 import { COMMAND_VERSION } from '../../ledger/index.js'
@@ -7,16 +7,12 @@ import {
   type CheckOptions,
   type CheckReport,
   checkStateFile,
-  checkStateInThread,
   migrateStateFile,
   originFindings,
 } from '../../store/index.js'
 import { createCheckFolder, keepSqliteFilesIn, writableDirectory } from '../temporary-files.js'
 import { asStateError } from './backup-errors.js'
 import { extractBackup } from './extract-backup.js'
-
-/** For a smaller state, a thread would cost more memory than it saves. */
-const THREAD_FROM_BYTES = 4 << 20
 
 export type BackupReport = { readonly header: BackupHeader; readonly state: CheckReport }
 
@@ -57,10 +53,7 @@ export async function checkExtracted(
 
 async function migrateAndCheck(path: string, options: CheckOptions): Promise<CheckReport> {
   migrateStateFile(path)
-  const isSmall = (await stat(path)).size < THREAD_FROM_BYTES
-  const report = isSmall
-    ? checkStateFile(path, options)
-    : await checkStateInThread({ path, ...options })
+  const report = checkStateFile(path, options)
   if (!report.ok) return report
   const findings = originFindings(path)
   return { ...report, ok: findings.length === 0, findings }

@@ -1,5 +1,4 @@
 // Extracts the state from a backup file, verifying every byte.
-import { createReadStream } from 'node:fs'
 import { type FileHandle, open, rm } from 'node:fs/promises'
 import { type BackupHeader, BackupReader } from '../../backup/index.js'
 
@@ -13,8 +12,7 @@ export async function extractBackup(file: string, outputPath: string): Promise<B
   const reader = new BackupReader()
   const output = await open(outputPath, 'wx', 0o600)
   try {
-    for await (const bytes of createReadStream(file, { highWaterMark: READ_BYTES }))
-      await writeAll(output, reader.push(bytes as Buffer))
+    for await (const bytes of piecesOf(file)) await writeAll(output, reader.push(bytes))
     const header = reader.end()
     await output.sync()
     await output.close()
@@ -23,6 +21,17 @@ export async function extractBackup(file: string, outputPath: string): Promise<B
     await output.close().catch(() => {})
     await rm(outputPath, { force: true })
     throw error
+  }
+}
+
+/** All pieces share one buffer, because the allocator would keep the memory of a stream's many buffers. */
+async function* piecesOf(file: string): AsyncGenerator<Uint8Array> {
+  await using input = await open(file, 'r')
+  const buffer = Buffer.allocUnsafe(READ_BYTES)
+  for (;;) {
+    const { bytesRead } = await input.read(buffer)
+    if (bytesRead === 0) return
+    yield buffer.subarray(0, bytesRead)
   }
 }
 

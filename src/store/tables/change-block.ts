@@ -13,8 +13,8 @@ import {
 
 /** Lines repeat their neighbours, so the fastest level loses little. */
 const DEFLATE = { level: 1 }
-/** Most blocks inflate into one buffer of this size. */
-const INFLATE = { chunkSize: 64 << 10 }
+/** Nearly every block inflates into one buffer of this size, which is the one that `inflate` frees. */
+const INFLATE = { chunkSize: 256 << 10 }
 
 export type ChangeRaw = {
   readonly position: number
@@ -118,7 +118,11 @@ export class PackedLine implements ChangeRaw {
 /** The zlib format ends in a checksum, so this also notices a changed bit. */
 function inflate(row: BlockRow): string {
   try {
-    return inflateSync(row.lines, INFLATE).toString()
+    const bytes = inflateSync(row.lines, INFLATE)
+    const text = bytes.toString()
+    // zlib's handle keeps the buffer until a full collection, so a thread that reads much history would pile up 60 MB.
+    bytes.buffer.transfer(0)
+    return text
   } catch (cause) {
     if (!(cause as NodeJS.ErrnoException).code?.startsWith('Z_')) throw cause
     throw new DamagedHistoryError(`The ${nameOfBlock(row)} is damaged.`, { cause })

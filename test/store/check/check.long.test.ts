@@ -3,7 +3,7 @@
 import { truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
-import { checkState, checkStateInThread } from '../../../src/store/index.js'
+import { checkState, checkStateFile } from '../../../src/store/index.js'
 import { connect } from '../../../src/store/open.js'
 import { goldenLogs, readGoldenLog } from '../../support/golden-log.js'
 import { t } from '../../support/tap.js'
@@ -230,12 +230,13 @@ t.test('each kind of corruption is reported', async t => {
 
 t.test('the check of a restore skips the hash, but notices what hashing would', async t => {
   const directory = await makeState(t)
-  const job = { path: join(directory, STATE_FILE), skipHash: true }
-  t.strictSame(await checkStateInThread(job), { ...checkState(directory), stateHash: null })
-  connect(job.path).exec(`UPDATE outcomes SET packed = x'01'`).close()
-  await t.rejects(checkStateInThread(job), /outcome/i)
-  connect(job.path).exec('DROP TABLE ends').close()
-  await t.rejects(checkStateInThread(job), { message: /no such table: ends/, code: 'SQLITE_ERROR' })
+  const path = join(directory, STATE_FILE)
+  const check = () => checkStateFile(path, { skipHash: true })
+  t.strictSame(check(), { ...checkState(directory), stateHash: null })
+  connect(path).exec(`UPDATE outcomes SET packed = x'01'`).close()
+  t.throws(check, /outcome/i)
+  connect(path).exec('DROP TABLE ends').close()
+  t.throws(check, { message: /no such table: ends/, code: 'SQLITE_ERROR' })
 })
 
 t.test('a file that is not a database is reported', async t => {
