@@ -154,8 +154,8 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.#claims.insert(allocation)
   }
 
-  updateAllocation(allocation: Allocation): void {
-    this.#claims.update(allocation)
+  updateAllocation(allocation: Allocation, before?: Allocation): void {
+    this.#claims.update(allocation, before)
   }
 
   claimsIn(networkId: number, first: bigint, last: bigint, limit: number): Allocation[] {

@@ -1,5 +1,5 @@
-// Sizes the JavaScript heap of a node, or of a command that handles much data. It sets no limit on the data, only on the garbage that may pile up between
-// two collections.
+// Sizes the JavaScript heap of a node, or of a command that handles much data. It sets no limit on the data, only on the
+// garbage that may pile up between two collections.
 //
 // The heap's sizes can be set only on Node's command line, which is not ours in a clone or under npm. The flags here
 // are read at each collection. None is set before it is needed: V8 refuses its cached code after any flag has changed.

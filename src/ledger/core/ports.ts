@@ -151,8 +151,8 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
 
   allocation(id: number): Allocation | null
   insertAllocation(allocation: Allocation): void
-  /** Replaces the row of that id. */
-  updateAllocation(allocation: Allocation): void
+  /** Replaces the row of that id. @param before only helps to find that row sooner */
+  updateAllocation(allocation: Allocation, before?: Allocation): void
   /** Up to `limit` live or held claims directly in the network that overlap first..last. Disjoint and sorted. */
   claimsIn(networkId: number, first: bigint, last: bigint, limit: number): Allocation[]
   /** The live and held claims directly in the network, in address order, read as they are asked for. */

@@ -116,10 +116,14 @@ export class ClaimRows {
     else this.#insertClaim.run(...raw, publishedKeyOf(allocation))
   }
 
-  /** @throws if no row has this id */
-  update(allocation: Allocation): void {
-    const raw = allocationToRaw(allocation)
+  /** @param before spares a restore the search for a claim @throws if no row has this id */
+  update(allocation: Allocation, before: Allocation = allocation): void {
     const { id } = allocation
+    if (isClaim(allocation) && !isClaim(before) && this.#deletePast.run(id).changes === 1) {
+      this.#insertClaim.run(...allocationToRaw(allocation), publishedKeyOf(allocation))
+      return
+    }
+    const raw = allocationToRaw(allocation)
     const values = raw.slice(1)
     if (isClaim(allocation)) {
       const nameKey = publishedKeyOf(allocation)

@@ -78,7 +78,8 @@ function placeOf(image: Image): Place | null {
     return isFailure(cidr) ? null : { vrfId, family: cidr.family, ...networkRange(cidr) }
   }
   const first = parseAddress(String(image.ip ?? image.first))
-  const last = parseAddress(String(image.end_ip ?? image.last)) ?? first
+  const end = image.end_ip ?? image.last
+  const last = typeof end === 'string' ? (parseAddress(end) ?? first) : first
   return first && last && { vrfId, family: first.family, first: first.value, last: last.value }
 }
 

@@ -329,7 +329,7 @@ export function replaceAllocation(
   before: Allocation,
   after: Allocation,
 ): Allocation {
-  context.rows.updateAllocation(after)
+  context.rows.updateAllocation(after, before)
   const expiryTimes = { before: claimExpiryMs(before), after: claimExpiryMs(after) }
   noteExpiryChange(context, { kind: 'claim', id: after.id }, expiryTimes)
   recordAllocationChange(context, action, before, after)
