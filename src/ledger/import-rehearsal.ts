@@ -1,5 +1,5 @@
-// Runs the steps of an import on a state that nobody else uses, to tell what applying them would do. It goes through
-// the same `runImportStep` as `import.advance`, so a preview needs no copy of any rule.
+// Runs the steps of an import to tell what applying them would do: on a copy of the state, or as a trial on the node's own
+// ledger. It goes through the same `runImportStep` as `import.advance`, so a preview needs no copy of any rule.
 
 import type { Grant, Narrowing } from './core/access/entities.js'
 import { placeCovers, placeOfScope } from './core/access/places.js'
@@ -7,6 +7,8 @@ import { CommandContext, type LedgerState } from './core/command-context.js'
 import type { Allocation, Network, Vrf } from './core/entities.js'
 import type { Refusal } from './core/outcomes.js'
 import type { LedgerImage, LedgerRows } from './core/ports.js'
+import { rolledBack } from './core/rolled-back.js'
+import { TRIAL_LIMITS, Trial, type TrialLimits } from './core/trial.js'
 import type { Warning } from './core/warnings.js'
 import { partId } from './features/imports/entities.js'
 import type { ImportExceptions, KeptRow, RowWarning } from './features/imports/exceptions.js'
@@ -16,6 +18,7 @@ import { runImportStep } from './features/imports/import-steps.js'
 import { parseSteps } from './features/imports/part-text.js'
 import { lastingWarnings, RowWarnings } from './features/imports/row-warnings.js'
 import type { ImportCommand, UndoRecord } from './features/imports/steps.js'
+import { admitToTrial } from './features/previews.js'
 import { hasReadEnoughContents } from './features/sources/removal.js'
 import { recordRun } from './features/sources/sources.js'
 import { loadState } from './ledger-memory.js'
@@ -35,6 +38,14 @@ export type RehearsalTerms = {
   readonly undoOf?: string
   /** The name of the import's source, which need not exist yet. */
   readonly source?: string
+}
+
+/** A whole import, to be rehearsed in one go. */
+export type ImportTrial = {
+  readonly terms: RehearsalTerms
+  /** The steps of each part, as they are stored. */
+  readonly parts: readonly string[]
+  readonly limits?: TrialLimits
 }
 
 /** What a refusal names by id, and only the import itself makes. */
@@ -74,6 +85,7 @@ export class ImportRehearsal {
     private readonly state: LedgerState,
     private readonly terms: RehearsalTerms,
     private revision: number,
+    private readonly trial: Trial | null = null,
   ) {
     const [vrf, network, allocation] = [
       rows.lastId('vrf'),
@@ -97,6 +109,23 @@ export class ImportRehearsal {
       const { done, value } = loading.next()
       if (done) return new ImportRehearsal(rows, value, terms, revision)
     }
+  }
+
+  /**
+   * Rehearses on a state that is in use, and rolls everything back. After a throw, the memory is left changed.
+   * @returns what `run` gives for each part and then for null; null if the import is too large for a trial
+   */
+  static tryOn(
+    rows: LedgerRows,
+    state: LedgerState,
+    { terms, parts, limits = TRIAL_LIMITS }: ImportTrial,
+    revision: number,
+  ): Surprise[][] | null {
+    const runAll = (trial: Trial): Surprise[][] => {
+      const rehearsal = new ImportRehearsal(rows, state, terms, revision, trial)
+      return [...parts, null].map(steps => rehearsal.run(steps))
+    }
+    return rolledBack(rows, state, () => new Trial(limits, admitToTrial).run(runAll))
   }
 
   /**
@@ -218,6 +247,7 @@ export class ImportRehearsal {
     )
     const rights = userId === null ? null : state.identities.rightsOf(userId, narrowing)
     if (rights?.permits('update') === false) context.rights = rights
+    context.trial = this.trial
     return context
   }
 

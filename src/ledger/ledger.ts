@@ -41,6 +41,7 @@ import { admitToTrial, nextBlock } from './features/previews.js'
 import { RegionView } from './features/regions/region-view.js'
 import type { PruneScanRange } from './features/upkeep/commands.js'
 import { type PrunableClaimSearch, searchPast } from './features/upkeep/prune-ended.js'
+import { ImportRehearsal, type ImportTrial, type Surprise } from './import-rehearsal.js'
 import { emptyState, loadState } from './ledger-memory.js'
 import { PlanView } from './plan-view.js'
 import { commandTable, runRule } from './registry.js'
@@ -113,13 +114,15 @@ export class Ledger {
     return rolledBack(this.rows, this.state, run)
   }
 
-  /**
-   * Like `rehearse`, but does only a limited amount of work.
-   * @returns null if the command is too large
-   */
+  /** Like `rehearse`, but does only a limited amount of work. @returns null if the command is too large */
   tryToRehearse(request: Request, stamp: LogEntryStamp, limits = TRIAL_LIMITS): Outcome | null {
     const run = (trial: Trial): Outcome => this.decide(request, stamp, trial)
     return rolledBack(this.rows, this.state, () => new Trial(limits, admitToTrial).run(run))
+  }
+
+  /** The same for the steps of an import; see `ImportRehearsal.tryOn`. */
+  tryImport(trial: ImportTrial, lastRevision: number): Surprise[][] | null {
+    return ImportRehearsal.tryOn(this.rows, this.state, trial, lastRevision)
   }
 
   /** Refuses a request with `internal-error`. Call it instead of `execute` if a bug makes `execute` throw. */

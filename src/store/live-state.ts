@@ -1,7 +1,7 @@
 // An open state: its SQLite connection, its ledger (the rules and their in-memory data) and its background work.
 // Installing a snapshot opens a new one, and the store switches to it.
 import { setImmediate } from 'node:timers/promises'
-import { Ledger } from '../ledger/index.js'
+import { type ImportTrial, Ledger, type Surprise } from '../ledger/index.js'
 import { type ApplyEntry, type SnapshotMark, type StateTime, systemClock } from '../raft/index.js'
 import { BackgroundTasks } from './background-tasks.js'
 import { applyEntries } from './batch.js'
@@ -215,11 +215,20 @@ export class LiveState {
 
   /** Runs a command's rule and rolls it back. @throws what a bug in the rule causes, after which the state is usable */
   preview(question: PreviewQuestion, method: PreviewMethod): Preview | null {
+    return this.#previewing(() => previewWith(this.#ledger, method, question, this.appliedIndex))
+  }
+
+  /** The same for the steps of an import. */
+  tryImport(trial: ImportTrial): Surprise[][] | null {
+    return this.#previewing(() => this.#ledger.tryImport(trial, this.appliedIndex))
+  }
+
+  #previewing<Result>(runAndRollBack: () => Result): Result {
     const { commandSavepoint } = this.#rows
     this.#transaction.open()
     commandSavepoint.begin()
     try {
-      const preview = previewWith(this.#ledger, method, question, this.appliedIndex)
+      const preview = runAndRollBack()
       commandSavepoint.keep()
       this.#transaction.countEntries(0)
       return preview

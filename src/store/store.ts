@@ -1,8 +1,8 @@
 // The Raft state machine on SQLite. The ledger (the business rules) applies committed entries, and each SQLite
 // transaction holds one or more whole batches plus the applied index. Reads and scans use the same rows. A snapshot
 // replaces everything atomically.
-import type { RehearsalTerms } from '../ledger/index.js'
-import { assert, orAborted, pathExists, type Release, type StateSlice } from '../lib/index.js'
+import type { ImportTrial, RehearsalTerms, Surprise } from '../ledger/index.js'
+import { assert, orAborted, type Release, type StateSlice } from '../lib/index.js'
 import {
   type ApplyEntry,
   type Index,
@@ -33,6 +33,7 @@ import type { Reads } from './reads/reads.js'
 import { RuleFailures } from './rule-failures.js'
 import type { Scans } from './scan/scans.js'
 import type { StateHash } from './scan/state-hash.js'
+import { isIndexedEarly } from './search-index/early-indexing.js'
 import type { SearchIndex } from './search-index/search-index-queries.js'
 import type { SharedIndex } from './search-index/shared-index.js'
 import { StoreSearchIndex } from './search-index/store-search-index.js'
@@ -41,9 +42,6 @@ import { MemorySnapshots } from './snapshot/memory-snapshots.js'
 import { systemDiskSpace } from './snapshot/no-room-error.js'
 import { removeReplacedState } from './snapshot/snapshot-files.js'
 import type { AppliedRequest, OpenStoreOptions, StoreDependencies, StoreView } from './types.js'
-
-/** A state with fewer rows is indexed in well under a second, so the indexing thread waits for the first query. */
-const EARLY_INDEXING_ROWS = 20_000
 
 type AppliedListener = (requests: readonly AppliedRequest[]) => void
 
@@ -120,7 +118,6 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.#live.scans
   }
 
-  /** The search index. */
   get searchIndex(): SearchIndex {
     this.#assertUsable()
     return this.#searchIndex
@@ -251,12 +248,20 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.#rehearsals.start(terms, room, signal)
   }
 
-  async tryPreview(question: PreviewQuestion, signal: AbortSignal): Promise<Preview | null> {
-    // A preview takes the write lock. Entries that waited for the same pause may start a reload of the ledger.
+  tryPreview(question: PreviewQuestion, signal: AbortSignal): Promise<Preview | null> {
+    return this.#inTrial(signal, () => this.#live.preview(question, 'tryToRehearse'))
+  }
+
+  tryImport(trial: ImportTrial, signal: AbortSignal): Promise<Surprise[][] | null> {
+    return this.#inTrial(signal, () => this.#live.tryImport(trial))
+  }
+
+  async #inTrial<Result>(signal: AbortSignal, work: () => Result): Promise<Result> {
+    // A trial takes the write lock. Entries that waited for the same pause may start a reload of the ledger.
     while (this.#live.pauseEnded ?? this.#reloading)
       await orAborted(Promise.allSettled([this.#live.pauseEnded, this.#reloading]), signal)
     this.#assertUsable()
-    return this.#live.preview(question, 'tryToRehearse')
+    return work()
   }
 
   async previewOnCopy(question: PreviewQuestion, signal: AbortSignal): Promise<Preview> {
@@ -291,9 +296,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   }
 
   /** Raft calls this once an install is complete; the store has nothing left to do. */
-  installed(): Promise<void> {
-    return Promise.resolve()
-  }
+  async installed(): Promise<void> {}
 
   /** Ends scans, makes everything durable, and closes the file. Calling it again does nothing. */
   async close(): Promise<void> {
@@ -354,10 +357,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     const { directory } = this.#options
     if (directory === IN_MEMORY) return
     const start = async (): Promise<void> => {
-      if (
-        this.#live.searchableRowCount >= EARLY_INDEXING_ROWS ||
-        pathExists(searchIndexFile(directory))
-      )
+      if (isIndexedEarly(directory, this.#live.searchableRowCount))
         await this.#searchIndex.startIndexing()
     }
     start().catch(error => {

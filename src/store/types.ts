@@ -1,6 +1,6 @@
 // The store as other modules see it, and its options.
 
-import type { Outcome, RehearsalTerms } from '../ledger/index.js'
+import type { ImportTrial, Outcome, RehearsalTerms, Surprise } from '../ledger/index.js'
 import type { Release } from '../lib/index.js'
 import type { Clock, Log, Membership, SnapshotSource } from '../raft/index.js'
 import type { Preview, PreviewQuestion } from './dry-run/preview.js'
@@ -100,6 +100,8 @@ export interface StoreView {
    * @returns null if the command needs `previewOnCopy` @throws the signal's reason, or what a bug in the rule causes
    */
   tryPreview(question: PreviewQuestion, signal: AbortSignal): Promise<Preview | null>
+  /** The same for an import. @returns the surprises of each part, and then the warnings; null if it needs `rehearse` */
+  tryImport(trial: ImportTrial, signal: AbortSignal): Promise<Surprise[][] | null>
   /**
    * Runs a command's rule in another thread, on a copy of the state. It takes a scan slot meanwhile.
    * @throws NoRoomError, ScanError, the signal's reason, or an I/O error; the state itself is unaffected

@@ -38,7 +38,7 @@ export type PlanRequest = {
 /** What the plan asks of its driver. null is only a chance to let other work run. */
 export type PlanNeed =
   | null
-  /** Starts over, on a new copy of the state. */
+  /** Starts over from the real state. */
   | { readonly type: 'begin'; readonly parts: PlanParts }
   /** The driver answers with the surprises of these steps. After the last part, null asks for all warnings. */
   | { readonly type: 'run'; readonly steps: string | null }

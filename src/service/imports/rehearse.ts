@@ -6,10 +6,11 @@ import {
   rehearsedPlan,
 } from '../../import/index.js'
 import type { RehearsalTerms, Surprise } from '../../ledger/index.js'
-import { NoRoomError, type Rehearsal } from '../../store/index.js'
+import { NoRoomError } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { MemberImports } from '../addresses/hosts/member-imports.js'
 import { startRehearsal } from '../previews/start-rehearsal.js'
+import { type StepRehearsal, TRIAL_STEPS_MAX, TrialRehearsal } from '../previews/trial-rehearsal.js'
 import { ServiceRefused } from '../refusals.js'
 import { visitInSlices } from '../time-slicer.js'
 import { roomToRehearse } from './disk-space.js'
@@ -52,7 +53,7 @@ export async function planAndRehearse(
 /** The rehearsal under way, if any. */
 class Stage {
   whyNot: WhyNotRehearsed = null
-  #rehearsal: Rehearsal | null = null
+  #rehearsal: StepRehearsal | null = null
   readonly #gone = new AbortController()
   readonly #unsubscribe: () => void
 
@@ -86,18 +87,23 @@ class Stage {
     await this.#rehearsal?.close()
   }
 
-  async #begin(parts: PlanParts): Promise<Rehearsal> {
-    const { service } = this.access
-    const room = {
-      bytesMax: await roomToRehearse(service, parts.bytes),
-      growthBytes: parts.stepCount * BYTES_PER_STEP + parts.bytes,
-    }
+  async #begin(parts: PlanParts): Promise<StepRehearsal> {
     const { access, source } = this
+    const { signal } = this.#gone
     const terms = {
       ...rehearsalTermsOf(access, parts.version),
       ...(source !== undefined && { source }),
     }
-    return startRehearsal(access, terms, room, this.#gone.signal)
+    const startCopy = async (): Promise<StepRehearsal> => {
+      const room = {
+        bytesMax: await roomToRehearse(access.service, parts.bytes),
+        growthBytes: parts.stepCount * BYTES_PER_STEP + parts.bytes,
+      }
+      return startRehearsal(access, terms, room, signal)
+    }
+    if (parts.stepCount > TRIAL_STEPS_MAX) return startCopy()
+    const planned = Array.from({ length: parts.partsWithSteps }, (_, at) => parts.part(at).steps)
+    return new TrialRehearsal(access, { terms, planned, startCopy, signal })
   }
 }
 

@@ -108,11 +108,26 @@ t.test('copies draw on the memory budget, and their queue is bounded', async t =
   t.ok(memory.usedBytes < bytes, 'the reservations have been released')
 })
 
-t.test("an import's rehearsal waits for the same turn as other copies", async t => {
+t.test("a small import's rehearsal takes the turn of a rule, and needs no copy", async t => {
+  const { admin, office } = await startScoped(t)
+  const { previews } = office.harness.service
+  t.teardown(await previews.copies.take('another', STAYS))
+  const endTurn = await previews.rules.take('another', STAYS)
+  const reply = admin('POST networks/copy', {
+    pairs: [{ from: '10.2.0.0/24', to: '10.77.0.0/24' }],
+  })
+  await untilWaiting(previews.rules, 1)
+  endTurn()
+  t.match(await reply, { status: 201, json: { rehearsed: true } })
+})
+
+t.test("a large import's rehearsal waits for the same turn as other copies", async t => {
   const { admin, office } = await startScoped(t)
   const { memory, previews } = office.harness.service
+  await admin('POST networks', { cidr: '10.76.0.0/16' })
+  for (let n = 0; n < 256; n++) await admin('POST networks', { cidr: `10.76.${n}.0/24` })
   const endTurn = await previews.copies.take('another', STAYS)
-  const pairs = [{ from: '10.2.0.0/24', to: '10.77.0.0/24' }]
+  const pairs = [{ from: '10.76.0.0/16', to: '10.77.0.0/16' }]
   const reply = admin('POST networks/copy', { pairs })
   await untilWaiting(previews.copies, 1)
   endTurn()

@@ -143,6 +143,8 @@ function rehearseInThisThread({ gateway, directory }: TestNode): void {
   const statePath = directory && currentDatabasePath(directory)
   // A state in memory needs no worker.
   if (statePath === null) return
+  // Otherwise small imports would never reach the copy. The states in memory test their trial.
+  gateway.store.tryImport = async () => null
   gateway.store.rehearse = async (terms, { bytesMax }) => {
     // This commits, as the store does before another connection reads.
     gateway.store.serialize()

@@ -1,4 +1,4 @@
-// The rehearsal of a preview in its worker: what it tells, what it leaves behind, and what happens without room.
+// The rehearsal of a preview: what it tells, what it leaves behind, and what happens without room.
 import { readdirSync, readlinkSync } from 'node:fs'
 import type { Test } from 'tap'
 import { csvOf } from '../../bench/bulk-rows.js'
@@ -59,6 +59,15 @@ t.test('if the ledger refuses a network, its rows are planned without it', async
   ])
 })
 
+t.test(
+  'a rehearsal that outgrows its trial continues on a copy, after the earlier steps',
+  async t => {
+    const { ask } = await serverOnDisk(t)
+    const file = 'ip,subnet,description\n10.1.0.1,10.1.0.0/22,uses 10.1.0.1-10.1.1.44\n'
+    t.has((await ask('POST', '', file)).json, { rehearsed: true, kept_addresses: 299 })
+  },
+)
+
 t.test('a row that repeats a refused one is refused too', async t => {
   const { ask, rowsOf } = await serverOnDisk(t)
   const { json } = await ask('POST', '', `${FILE}10.1.0.255,10.1.0.0/24\n10.1.0.1,10.1.0.0/24\n`)
@@ -68,18 +77,20 @@ t.test('a row that repeats a refused one is refused too', async t => {
   t.has(other, { result: 'same' })
 })
 
-t.test('without room for the copy, the preview says that it was not rehearsed', async t => {
+t.test('without room for the copy, only a small import is rehearsed', async t => {
   const { ask, gateway } = await serverOnDisk(t)
   // The upload itself fits, beside the 64 MiB that are kept free.
   const diskRoomBytes = 64.1 * MIB
   const facts = { name: null, diskUsedBytes: null, diskTotalBytes: null, clockAheadMs: 0 }
   gateway.facts = new Map([[1, { ...facts, diskRoomBytes }]])
-  const { status, json } = await ask('POST', '', FILE)
+  t.has((await ask('POST', '', FILE)).json, { rehearsed: true, summary: { add: 2, refused: 1 } })
+  const hosts = Array.from({ length: 250 }, (_, n) => `10.1.0.${n + 2},10.1.0.0/24\n`)
+  const { status, json } = await ask('POST', '', FILE + hosts.join(''))
   t.equal(status, 201)
   t.match(json, {
     rehearsed: false,
     notes: [/not rehearsed, as the node has no room/],
-    summary: { add: 3 },
+    summary: { add: 253 },
   })
 })
 

@@ -51,7 +51,7 @@ import { checkPreview, previewOf } from './preview-checks.js'
 import { ReferenceJudge } from './reference-judge.js'
 import { ScopeJudge } from './scope-judge.js'
 import { SourceJudge } from './sources/source-judge.js'
-import { rehearsalOf, Twin, watchRehearsal } from './twin.js'
+import { rehearsalOf, Twin, tryStepsOf, watchRehearsal } from './twin.js'
 import { InventoryJudge } from './undo/inventory-judge.js'
 import { LimitJudge } from './undo/limit-judge.js'
 import { SiteNameJudge } from './undo/site-name-judge.js'
@@ -150,7 +150,9 @@ export class Episode {
     if (abandoned !== undefined)
       rehearsalOf(this.ledger, { ...decoded, command: abandoned }, { revision, timeMs })
     const rehearsed = rehearsalOf(this.ledger, decoded, { revision, timeMs })
-    const written = (rehearsed ?? abandoned) && differenceOf(this.#describe(), before)
+    const hasTriedSteps = tryStepsOf(this.ledger, decoded, { revision, timeMs })
+    const hasPreviewed = hasTriedSteps || (rehearsed ?? abandoned) !== undefined
+    const written = hasPreviewed && differenceOf(this.#describe(), before)
     if (written) throw new Error(`a preview before ${wish.command.type} changed: ${written}`)
     const judgeRehearsal = watchRehearsal(this.ledger, decoded, rehearsed)
     const judgeStep = this.judge.watch(step)

@@ -2,6 +2,7 @@
 // rolls it back, so whatever the rollback misses makes the two differ.
 import { deepStrictEqual } from 'node:assert'
 import { TRIAL_LIMITS } from '../../../src/ledger/core/trial.js'
+import { partId } from '../../../src/ledger/features/imports/entities.js'
 import {
   type Command,
   commandVersionOf,
@@ -72,6 +73,29 @@ export function rehearsalOf(
   // The limit is so low that many trials give up partway, each time at another change.
   const limits = { ...TRIAL_LIMITS, changes: stamp.revision % TRIAL_CHANGES_MAX }
   return ledger.tryToRehearse(...question, limits) ?? ledger.rehearse(...question)
+}
+
+/**
+ * Tries the steps that an import has left, as the preview of a small import does, in case the command applies them.
+ * @returns whether there were any
+ */
+export function tryStepsOf(ledger: Ledger, { command }: Request, stamp: LogEntryStamp): boolean {
+  if (command.type !== 'import.advance') return false
+  const { imports, parts } = ledger.rows.imports
+  const stored = imports.byKey(command.uid)
+  if (stored?.state !== 'applying') return false
+  const { actor, actorId: userId, narrowing, source, part, partCount } = stored
+  const timeMs = stamp.timeMs + (ledger.cluster()?.time?.addedMs ?? 0)
+  const caller = { actor, userId, narrowing, ...(source && { source: source.name }) }
+  const terms = { ...caller, version: ledger.version(), timeMs }
+  const stepsOf = (at: number): string => parts.byKey(partId(stored.uid, at))?.steps ?? '[]'
+  const left = Array.from({ length: partCount - part }, (_, at) => stepsOf(part + at))
+  for (const changes of [stamp.revision % TRIAL_CHANGES_MAX, TRIAL_LIMITS.changes])
+    ledger.tryImport(
+      { terms, parts: left, limits: { ...TRIAL_LIMITS, changes } },
+      stamp.revision - 1,
+    )
+  return true
 }
 
 /**
