@@ -1,8 +1,8 @@
 // The rows of `ipam history`: the node's actions, with the titles that it gives them.
 import type { Api, Client } from '../../../client/index.js'
 import type { Column } from '../../output/output.js'
-import { localTime } from '../../output/times.js'
 import { Spool } from '../../output/spool.js'
+import { localTime } from '../../output/times.js'
 import type { Listed } from './history-pages.js'
 
 const PAGE_ROWS_MAX = 200
