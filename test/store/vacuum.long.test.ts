@@ -72,7 +72,12 @@ t.test('pruning shrinks the state and the search index, and changes no data', as
   // A vacuum may leave up to 1 MiB free, so each file must be well over twice as large at first.
   const count = 12_000
   const directory = temporaryDirectory(t)
-  const store = await openStoreAsItIs(t, directory, QUICKLY)
+  let store = await openStoreAsItIs(t, directory, QUICKLY)
+  // Closing commits the search index, so that the file shows all of it.
+  const reopen = async () => {
+    await store.close()
+    store = await openStoreAsItIs(t, directory, QUICKLY)
+  }
   const unvacuumed = await openStore(t, ':memory:')
   const maker = new EntryMaker()
   const apply = async (commands: readonly Command[]) => {
@@ -94,8 +99,10 @@ t.test('pruning shrinks the state and the search index, and changes no data', as
   const textOf = (id: number) => createHash('sha512').update(String(id)).digest('hex')
   await apply([genesis, createNetwork('10.0.0.0/8')])
   await apply(ids.map(id => createAllocation(1, { description: textOf(id) })))
+  await reopen()
   const fullTextBefore = fullTextBytes()
   await apply(ids.slice(10).map(releaseAllocation))
+  await reopen()
   const before = [state, index].map(path => ({ path, ...readFileSpace(path) }))
   const prune = {
     type: 'prune',
