@@ -1,6 +1,7 @@
 // The main thread of a serving node never syncs a file, because it could answer nothing while the disk is slow.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Test } from 'tap'
 import { currentDatabasePath } from '../../../src/store/directory-layout.js'
 import { fetchBackup } from '../../support/backup-key.js'
@@ -14,8 +15,10 @@ import { until } from '../until.js'
 import { SyncWatch } from './sync-watch.js'
 
 const skip = canFailCalls ? false : 'needs Linux and cc'
-/** A quiet node resets its write-ahead log above this size. The file is 1% larger than the pages in it. */
-const WAL_RESET_BYTES = 1.02 * (8 << 20)
+/** These make a little more than the 32 MiB from which a checkpoint copies the write-ahead log. */
+const WRITES_PER_COPY = 80
+/** Long enough for a checkpoint that finds the node idle. */
+const QUIET_MS = 2500
 const SHORT_RAFT_LOG = { IPAM_RAFT_COMPACT_ENTRIES: '100', IPAM_RAFT_TAIL_ENTRIES: '100' }
 
 function walOf(daemon: Daemon): Buffer {
@@ -35,10 +38,18 @@ async function writeMuch({ url }: Daemon, networkId: string): Promise<void> {
   if (answer.status >= 300) throw new Error(JSON.stringify(answer.body))
 }
 
+/** A checkpoint that meets the last writes leaves a remainder, which only another round gets copied. */
+async function fillUntil(daemon: Daemon, networkId: string, isDone: () => boolean): Promise<void> {
+  await until('a checkpoint has copied the write-ahead log', async () => {
+    for (let count = 0; count < WRITES_PER_COPY; count++) await writeMuch(daemon, networkId)
+    await sleep(QUIET_MS)
+    return isDone()
+  })
+}
+
 async function fillUntilReset(daemon: Daemon, networkId: string): Promise<void> {
   const saltBefore = saltOf(daemon)
-  while (walOf(daemon).length <= WAL_RESET_BYTES) await writeMuch(daemon, networkId)
-  await until('the write-ahead log is reset', () => saltOf(daemon) !== saltBefore)
+  await fillUntil(daemon, networkId, () => saltOf(daemon) !== saltBefore)
 }
 
 async function writePreviewAndBackUp(t: Test, daemon: Daemon, networkId: string): Promise<void> {
@@ -51,12 +62,12 @@ async function writePreviewAndBackUp(t: Test, daemon: Daemon, networkId: string)
   await backup.arrayBuffer()
 }
 
-/** SQLite would restart the log at this write, because the checkpoint has copied all of it. */
+/** SQLite would restart the log at a write that follows a checkpoint which has copied all of it. */
 async function writeAfterCheckpoint(daemon: Daemon, networkId: string): Promise<void> {
   const directory = dataDirectoryOf(daemon)
   const description = 'a text that appears nowhere else in the file'
   await allocate(daemon.url, { network_id: networkId, description })
-  await until('the write is copied into the database file', () =>
+  await fillUntil(daemon, networkId, () =>
     readFileSync(String(currentDatabasePath(directory))).includes(description),
   )
   // A hash waits for the worker, and so for the end of that checkpoint. It also commits the write before it.
