@@ -1,10 +1,21 @@
 // Runs one build's `ipam` again and again in this process, as starting Node for each line would take ten times as long.
 // Each run loads the program anew, and ends as a process does: when nothing is left to do.
+const { Writable } = require('node:stream')
+
 const program = process.argv[2]
 let output = { out: [], err: [] }
 
-for (const [name, stream] of Object.entries({ out: process.stdout, err: process.stderr }))
-  stream.write = chunk => output[name].push(Buffer.from(chunk)) > 0
+// These are real streams, because the program waits for the callback of a write, or for `drain`, before it prints more.
+for (const name of ['out', 'err']) {
+  const stream = new Writable({
+    write(chunk, _encoding, done) {
+      // The program may reuse or free its buffer once the write is done.
+      output[name].push(Buffer.from(chunk))
+      done()
+    },
+  })
+  Object.defineProperty(process, `std${name}`, { value: stream })
+}
 
 process.on('message', args => {
   output = { out: [], err: [] }
