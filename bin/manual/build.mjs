@@ -89,7 +89,7 @@ async function bundleAssets(pages) {
   )
   await createRequire(import.meta.url)(esbuildPackage()).build({
     absWorkingDir: join(root, ASSETS),
-    entryPoints: ['search-page.ts', 'manual.css'],
+    entryPoints: ['search-page.ts', 'redirect.ts', 'manual.css'],
     outdir: join(staging, 'assets'),
     define: { MANUAL_SECTIONS: JSON.stringify(sections) },
     bundle: true,

@@ -1,4 +1,5 @@
 // Puts the header, the navigation and the table of contents around a rendered page.
+import { redirectsOf } from './moved.mjs'
 import { escapeHtml, plainText, relativeUrl } from './page.mjs'
 
 /**
@@ -58,7 +59,7 @@ export function layOut(page, chapters) {
 </form>
 </header>
 <main>
-${page.html.replace(/<h2 /, heading => tableOfContents(page) + heading)}
+${redirectsOf(page.path)}${page.html.replace(/<h2 /, heading => tableOfContents(page) + heading)}
 </main>
 <nav aria-label="Pages">
 ${chapters.map(chapter => chapterHtml(chapter, page)).join('\n')}

@@ -69,7 +69,8 @@ const CITED_BY_LAST_RELEASE: readonly string[] = [
   ].map(page => `docs/operate/${page}`),
 ]
 
-t.test('the pages and anchors that the last release cites still exist', async t => {
+// A redirected anchor is a link with that id, so the test of all links below checks that its target exists.
+t.test('the pages and anchors that the last release cites exist or are redirected', async t => {
   const harness = await new Harness(await openGateway(t)).listen()
   t.teardown(() => harness.server.close())
   for (const citation of CITED_BY_LAST_RELEASE) {

@@ -50,6 +50,9 @@ t.test('the manual', { skip: noBrowser }, async t => {
   await page.waitForURL(/operate\/split-brain\.html/)
   t.same(await accessibilityViolations(page), [])
 
+  await page.goto(`${manual}/docs/operate/upgrade.md#is-a-node-damaged`)
+  await page.waitForURL(/operate\/recover\.html#repair/)
+
   await page.setViewportSize({ width: 360, height: 740 })
   for (const name of ['index', 'reference/options', 'reference/cli', ...Object.keys(TERMS)]) {
     await page.goto(`${manual}/${name}.html`)
