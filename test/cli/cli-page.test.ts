@@ -1,5 +1,5 @@
 // Generates docs/reference/cli.md from the commands, and tests that the page is current. `npm run record` rewrites it.
-import { type Command, Help, type Option } from 'commander'
+import { type Command, Help } from 'commander'
 import { spellingsOf } from '../../src/cli/aliases.js'
 import { SHARED_GROUP } from '../../src/cli/context.js'
 import { createProgram, type ProcessIo } from '../../src/cli/index.js'
@@ -7,57 +7,33 @@ import { localClusterCommands, localCommands } from '../../src/cli/local/index.j
 import { commandTree } from '../../src/cli/program.js'
 import { checkGeneratedPage, markdownTable } from '../support/generated-page.js'
 import { t } from '../support/tap.js'
+import {
+  anchorOf,
+  codeList,
+  type Entry,
+  entryOf,
+  FlagDescriber,
+  flagsOf,
+  listOf,
+  markdownOf,
+  pathOf,
+} from './cli-page-flags.js'
 
 const INTRODUCTION = `# CLI reference
 
-This page lists every command of \`ipam\` with its arguments and flags, as \`ipam help COMMAND\` does. [Use the CLI](../use/command-line.md) explains signing in, output formats and exit codes.`
+This page lists every command of \`ipam\` with its arguments and flags. A flag that several commands share is explained once, and the other commands link to that place. An argument without an explanation means the same as in the previous subcommand that takes it. \`ipam help COMMAND\` prints everything about one command. [Use the CLI](../use/command-line.md) explains signing in, output formats and exit codes.`
 
 const help = new Help()
 const program = createProgram({ environment: {} } as ProcessIo, localCommands, localClusterCommands)
 const root = await commandTree(program, program.entries)
-
-function pathOf(command: Command): string {
-  return command.parent === null ? command.name() : `${pathOf(command.parent)} ${command.name()}`
-}
 
 /** Commander adds a `help` subcommand to each group, which says nothing about the group. */
 function subcommandsOf(command: Command): Command[] {
   return help.visibleCommands(command).filter(child => child.name() !== 'help')
 }
 
-/** Help texts are plain. This marks flags as code, and escapes what Markdown would interpret. */
-function markdownOf(text: string): string {
-  return text
-    .replaceAll('\n', ' ')
-    .replace(/[\\`*<|[]/g, '\\$&')
-    .replace(/(?<![\w-])--[a-z][\w-]*/g, '`$&`')
-}
-
-function codeCell(text: string): string {
-  return `\`${text.replaceAll('|', '\\|')}\``
-}
-
-function optionRow(option: Option): string[] {
-  return [codeCell(option.flags), markdownOf(help.optionDescription(option))]
-}
-
-/** The arguments and ungrouped flags form one table. Each group of flags follows under its heading. */
-function optionTables(command: Command): string[] {
-  const argumentRows = command.registeredArguments
-    .filter(argument => argument.description !== '')
-    .map(argument => [codeCell(argument.name()), markdownOf(help.argumentDescription(argument))])
-  const groups = new Map<string, string[][]>([['', argumentRows]])
-  for (const option of command.options) {
-    const heading = (option.helpGroupHeading ?? '').replace(/^Options:$/, '')
-    if (option.hidden || heading === SHARED_GROUP) continue
-    groups.set(heading, [...(groups.get(heading) ?? []), optionRow(option)])
-  }
-  return [...groups]
-    .filter(([, rows]) => rows.length > 0)
-    .flatMap(([heading, rows]) => [
-      markdownOf(heading),
-      markdownTable(['argument or flag', 'meaning'], rows),
-    ])
+function withDescendants(command: Command): Command[] {
+  return [command, ...subcommandsOf(command).flatMap(withDescendants)]
 }
 
 /** The examples and notes that follow the flags. Commander offers them only as part of the printed help. */
@@ -74,20 +50,23 @@ function notesOf(command: Command): string {
   return notes === '' ? '' : `\`\`\`text\n${notes}\n\`\`\``
 }
 
-function sectionsOf(command: Command): string[] {
+function sectionOf(command: Command, flags: FlagDescriber): string[] {
   const path = pathOf(command)
   const description = markdownOf(command.description()).replace(/^[a-z]/, first =>
     first.toUpperCase(),
   )
-  const aliases = spellingsOf(command).slice(1).map(codeCell)
-  const aliasNote = aliases.length === 0 ? '' : ` Also called ${aliases.join(' or ')}.`
+  const aliases = spellingsOf(command).slice(1)
+  const operands = command.usage().replace('[options] ', '')
+  const sentences = [
+    `${description}.`,
+    aliases.length === 0 ? '' : `Also called ${codeList(aliases)}.`,
+    command.registeredArguments.length === 0 ? '' : `Arguments: \`${operands}\`.`,
+  ]
   return [
     `${command.parent === root ? '##' : '###'} ${path}`,
-    `${description}.${aliasNote}`,
-    command.registeredArguments.length === 0 ? '' : `Usage: \`${path} ${command.usage()}\``,
-    ...optionTables(command),
+    sentences.filter(sentence => sentence !== '').join(' '),
+    ...flags.describe(command),
     notesOf(command),
-    ...subcommandsOf(command).flatMap(sectionsOf),
   ].filter(block => block !== '')
 }
 
@@ -103,15 +82,46 @@ function overview(commands: readonly Command[]): string {
   return markdownTable(['topic', 'commands'], rows)
 }
 
+const commands = subcommandsOf(root).flatMap(withDescendants)
+const describer = new FlagDescriber(commands)
+const sections = new Map(commands.map(command => [command, sectionOf(command, describer)]))
+
 t.test('docs/reference/cli.md is current', async t => {
-  const commands = subcommandsOf(root)
   const globalOptions = root.options.filter(option => option.helpGroupHeading === SHARED_GROUP)
   checkGeneratedPage(t, 'docs/reference/cli.md', [
     INTRODUCTION,
-    overview(commands),
+    overview(subcommandsOf(root)),
     '## Global options',
     'Every command that connects to a node accepts these flags.',
-    markdownTable(['flag', 'meaning'], globalOptions.map(optionRow)),
-    ...commands.flatMap(sectionsOf),
+    listOf(globalOptions.map(entryOf)),
+    '## Common flags',
+    'A command accepts one of these flags only if its section lists it.',
+    listOf(describer.common),
+    ...[...sections.values()].flat(),
   ])
 })
+
+t.test(
+  'each section names every flag of its command, and explains it or links to its meaning',
+  async t => {
+    const textByAnchor = new Map([
+      ['common-flags', listOf(describer.common)],
+      ...commands.map(command => [anchorOf(command), sections.get(command)?.join('\n')] as const),
+    ])
+    const unexplained = commands.flatMap(command => {
+      const lines = textByAnchor.get(anchorOf(command))?.split('\n') ?? []
+      const isExplained = ({ term, name, meaning }: Entry): boolean => {
+        const explains = (line: string): boolean =>
+          line.includes(`\`${term}\``) && line.endsWith(meaning)
+        const linkedLines = lines
+          .filter(line => line.includes(`\`${name}\``))
+          .flatMap(line => textByAnchor.get(/\(#(.+)\)$/.exec(line)?.[1] ?? '')?.split('\n') ?? [])
+        return [...lines, ...linkedLines].some(explains)
+      }
+      return flagsOf(command)
+        .filter(flag => !isExplained(flag))
+        .map(({ name }) => `${pathOf(command)} ${name}`)
+    })
+    t.same(unexplained, [])
+  },
+)

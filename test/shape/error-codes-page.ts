@@ -9,7 +9,7 @@ import { subnetSurface } from '../../src/http/surfaces/subnet/surface.js'
 import type { Refusal } from '../../src/ledger/index.js'
 import { markdownTable } from '../support/generated-page.js'
 import { refusalSamples } from '../support/refusal-samples.js'
-import { type Topic, topics } from './error-codes-topics.js'
+import { type Family, families, type Topic, topics } from './error-codes-topics.js'
 
 type Statuses = ReadonlyMap<string, readonly number[]>
 
@@ -40,6 +40,7 @@ export function errorsPage(statuses: Statuses): string[] {
     bodyOf(mainSurface, example),
     'Programs should test `reason`, which is the code in the tables below; the message is intended for people. The endpoints for address pools, route targets and route distinguishers return the message in `detail`, and have no `code` field. [`/api`](#codes-under-api), [`/ipam`](#codes-under-ipam) and [the NetBox API](#the-netbox-api) have their own error formats. In the tables, text in quotation marks is an example of the message.',
     'Most errors with the code `invalid`, `address-not-usable` or `not-undoable` also have a `why` field, from which a client can build its own message: `{"code": "minimum", "fields": {"min": "1"}, "text": "it must be >= 1"}`. Many causes, including common mistakes, have no code of their own. `why.code` is then `null`, so a client must be able to fall back on `why.text`. Under `/api` and `/ipam`, the `IPAM-Why` header contains `why` and the refused `value` as JSON, unless that JSON exceeds 1,500 bytes.',
+    ...familySection(statuses),
     ...topics.flatMap(topic => topicSection(topic, statuses)),
     ...officeSection(statuses),
     ...ipamSection(statuses),
@@ -48,9 +49,34 @@ export function errorsPage(statuses: Statuses): string[] {
   ]
 }
 
+/** A code that has its own words in a topic keeps its own row there. */
+function isInFamily(code: string, { pattern, status }: Family, statuses: Statuses): boolean {
+  const hasOwnWords = topics.some(({ words = {} }) => code in words)
+  return !hasOwnWords && pattern.test(code) && statuses.get(code)?.join() === String(status)
+}
+
+function familySection(statuses: Statuses): string[] {
+  const codes = topics.flatMap(codesOf).sort()
+  const rows = families.map(family => [
+    codes
+      .filter(code => isInFamily(code, family, statuses))
+      .map(code => `\`${code}\``)
+      .join(', '),
+    String(family.status),
+    family.meaning,
+  ])
+  return [
+    '## Missing objects, duplicates and limits',
+    markdownTable(['codes', 'status', 'meaning'], rows),
+  ]
+}
+
 function topicSection(topic: Topic, statuses: Statuses): string[] {
   const { title, introduction, words = {} } = topic
-  const rows = codesOf(topic).map(code => {
+  const ownCodes = codesOf(topic).filter(
+    code => !families.some(family => isInFamily(code, family, statuses)),
+  )
+  const rows = ownCodes.map(code => {
     const sample = samples[code]
     const message = sample === undefined ? '' : `“${refusalMessage(sample, formatId)}”`
     const status = code === 'step-refused' ? 'varies' : (statuses.get(code) ?? []).join(', ')

@@ -28,8 +28,24 @@ export type Topic = {
   readonly words?: { readonly [code: string]: string }
 }
 
-const REPLACE =
-  'Use another node, and [replace](../operate/cluster.md#replace-a-failed-node) this node.'
+/** Codes that differ only in the kind of object. They share one row, unless a topic has words for them. */
+export type Family = { readonly pattern: RegExp; readonly status: number; readonly meaning: string }
+
+export const families: readonly Family[] = [
+  { pattern: /-not-found$/, status: 404, meaning: 'The object does not exist.' },
+  {
+    pattern: /-exists$/,
+    status: 409,
+    meaning: 'An object of this kind already has the same name, CIDR or value.',
+  },
+  {
+    pattern: /^too-many-/,
+    status: 409,
+    meaning: 'The number of these objects has reached its [limit](limits.md).',
+  },
+]
+
+const REPLACE = '[Replace](../operate/cluster.md#replace-a-failed-node) the node.'
 
 export const topics: readonly Topic[] = [
   {
@@ -60,6 +76,7 @@ export const topics: readonly Topic[] = [
     title: 'Authentication, users and tokens',
     refusals: { ...identityRefusals, ...grantRefusals },
     words: {
+      'too-many-grant-changes': '',
       unauthorized: 'The request needs a token: `Authorization: Bearer …`.',
       'invalid-credentials': 'The user name or the password is wrong.',
       'issuer-unavailable':
@@ -128,6 +145,7 @@ export const topics: readonly Topic[] = [
     title: 'VRFs and networks',
     refusals: networkRefusals,
     words: {
+      'rd-exists': '',
       'subnet-exists':
         'Here, a subnet is a network with the additional fields of the `/api` endpoints.',
       'site-exists': 'A site cannot be renamed to the name of another site.',
@@ -152,7 +170,7 @@ export const topics: readonly Topic[] = [
   },
   { title: 'Addresses that are still in use', refusals: endingRefusals, words: {} },
   { title: 'Holders', refusals: holderRefusals, words: {} },
-  { title: 'DNS zones and records', refusals: zoneRefusals },
+  { title: 'DNS zones and records', refusals: zoneRefusals, words: { 'zone-key-exists': '' } },
   {
     title: 'DHCP',
     refusals: dhcpRefusals,
@@ -196,6 +214,8 @@ export const topics: readonly Topic[] = [
     title: 'Shares, filters, notifications and webhooks',
     refusals: personalRefusals,
     words: {
+      'resource-not-found': '',
+      'too-many-personal': '',
       'personal-not-found':
         'The same code is used for a missing filter, notification, rule, webhook or job.',
       'share-not-found': 'The public link does not exist, or has expired.',
@@ -207,6 +227,7 @@ export const topics: readonly Topic[] = [
     title: 'Imports, exports and backups',
     refusals: importRefusals,
     words: {
+      'too-many-imports': '',
       'no-dry-run': 'The request cannot be sent under `/dry-run`.',
       'no-room-for-dry-run':
         'A large dry run needs a temporary copy of the state. Free some disk space, or ask another node.',
@@ -243,6 +264,7 @@ export const topics: readonly Topic[] = [
     title: 'Cluster nodes',
     refusals: memberRefusals,
     words: {
+      'member-exists': '',
       'too-many-members':
         'This code is also returned if the cluster already has the [maximum number of nodes](limits.md#cluster).',
       'not-in-cluster-mode': 'This node runs as a single node, not as part of a cluster.',
@@ -253,8 +275,6 @@ export const topics: readonly Topic[] = [
       'join-clock':
         'The clock skew between the new node and the existing node is more than a minute.',
       'join-unreachable': "The existing node cannot connect to the new node's Raft port.",
-      'no-voter-left':
-        'The change would leave only non-voting nodes. Promote or add another node first.',
       'member-unreachable':
         'The node cannot be promoted now, because it does not answer the leader or its disk hangs.',
       'not-electable':
@@ -272,21 +292,25 @@ export const topics: readonly Topic[] = [
         'The cluster had no leader before the deadline. Retry. If the error persists, check that a quorum (a majority of the nodes) is running.',
       timeout: 'The request did not complete within `Request-Timeout`. Retry.',
       overloaded: 'The node or the leader has too much work of this kind. Retry.',
-      'search-failed':
-        'The search index of this node has failed; the message says why. Use another node.',
       'search-not-ready': 'This node is building its search index. Retry.',
       'stale-request': '',
       'not-understood':
         'The leader must be upgraded before it can accept this write. Finish the [upgrade](../operate/upgrade.md).',
       'version-gate':
         'This write requires that all nodes have been upgraded. Either a node has not been upgraded yet, a node is down so that its release is unknown, or the upgrade hold is set. Finish the upgrade, start the node, or remove `upgrade.hold`.',
-      'not-in-service':
-        'The node has not finished starting; the message says why. Use another node.',
-      stopping: 'The node is stopping. Use another node.',
-      waiting: 'The node is waiting to be added to a cluster. Use another node.',
-      removed: 'The node was removed from its cluster. Use another node.',
-      'disk-stalled': "The node's disk does not respond. Use another node.",
-      'too-stale': "The node's state is older than `freshness` allows. Use another node.",
+    },
+  },
+  {
+    title: 'The node cannot serve',
+    introduction: 'Send the request to another node. `outcome` has the same meaning as above.',
+    words: {
+      'search-failed': 'The search index of this node has failed; the message says why.',
+      'not-in-service': 'The node has not finished starting; the message says why.',
+      stopping: 'The node is stopping.',
+      waiting: 'The node is waiting to be added to a cluster.',
+      removed: 'The node was removed from its cluster.',
+      'disk-stalled': "The node's disk does not respond.",
+      'too-stale': "The node's state is older than `freshness` allows.",
       diverged: `The node [took itself out of service](../operate/troubleshooting.md#a-node-stops-serving-because-its-data-has-diverged), for example because its state differs from the majority's. ${REPLACE}`,
       'history-damaged': `An entry in the node's audit log is corrupt. ${REPLACE}`,
     },
