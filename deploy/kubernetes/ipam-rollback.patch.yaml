@@ -12,7 +12,7 @@ spec:
             - { name: IPAM_CONFIG, value: /etc/ipam/cluster.yaml }
             - { name: IPAM_DATA_DIR, value: /data/ipam }
           resources:
-            requests: { cpu: 500m, memory: 768Mi }
+            requests: { cpu: "1", memory: 1Gi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -122,7 +122,7 @@ spec:
             timeoutSeconds: 2
           resources:
             # For 3,000 networks and 30,000 hosts. See docs/operate/sizing.md.
-            requests: { cpu: 500m, memory: 768Mi }
+            requests: { cpu: "1", memory: 1Gi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
