@@ -26,7 +26,11 @@ const siteColumns: readonly Column<Api.SiteSummary>[] = [
   { title: 'SLUG', value: site => site.slug, wide: true },
   { title: 'NETWORKS', value: site => site.network_count },
   { title: 'ALLOCATIONS', value: site => site.allocation_count },
-  { title: 'USED', value: site => (site.ipv4_size === 0 ? null : `${site.ipv4_percent}%`) },
+  {
+    title: 'USED',
+    value: site => (site.ipv4_size === 0 ? null : `${site.ipv4_percent}%`),
+    sortValue: site => (site.ipv4_size === 0 ? null : site.ipv4_percent),
+  },
   { title: 'DHCP', value: dhcpText, optional: true },
   { title: 'DESCRIPTION', value: site => site.description, text: true },
 ]

@@ -17,7 +17,8 @@ export async function readNetworkColumns(
   { client, output }: { readonly client: Client; readonly output: Output },
   rows: Rows<Row>,
 ): Promise<NetworkColumns> {
-  const isNeeded = isHumanReadable(output) || /vrf/i.test(output.sort ?? '')
+  const sortsByPlace = /\b(network|vrf|where)\b/i.test(output.sort ?? '')
+  const isNeeded = isHumanReadable(output) || sortsByPlace
   const ids = new Set(isNeeded ? Iterator.from(rows).map(row => row.network_id) : [])
   const networks = await readNetworkPlaces(client, ids)
   const vrfs = new Set(ids.values().map(id => networks.get(id)?.vrf))

@@ -10,6 +10,8 @@ export type Format = (typeof FORMATS)[number]
 export type Column<Row> = {
   readonly title: string
   readonly value: (row: Row) => unknown
+  /** What --sort compares if `value` is formatted text, such as a percentage, a duration or a local time. */
+  readonly sortValue?: (row: Row) => unknown
   /** Only with `-o wide`. */
   readonly wide?: boolean
   /** Marks a column of long text, which is truncated first in a narrow terminal. */

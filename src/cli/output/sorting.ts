@@ -1,17 +1,20 @@
-// --sort: orders rows by their fields, comparing addresses numerically.
+// --sort: orders rows by the values of their columns or fields, comparing addresses, numbers and times numerically.
 
+import { isIPv6 } from 'node:net'
 import { Heap } from 'heap-js'
 import { UsageError } from '../errors.js'
 import { fieldsOf } from './columns.js'
-import { type Column, hasTitle } from './output.js'
+import { type Column, formatCell, hasTitle } from './output.js'
 import { batchesOf, type Rows, Spool } from './spool.js'
 
 /** A longer list is sorted in runs of this many rows, which are then merged. */
 const RUN_ROWS = 2000
 /** The merge holds one block of every run. */
 const RUN_BLOCK_ROWS = 20
+const ISO_TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/
+const MAC_ADDRESS = /^[\da-f]{2}(:[\da-f]{2}){5}/i
 
-/** A number stays one, and anything else becomes its natural sort key. null is a missing value. */
+/** Numbers and times are numbers, and anything else becomes its natural sort key. null is a missing value. */
 type SortValue = number | bigint | string | null
 type Keyed<Row, Key> = readonly [key: Key, row: Row]
 
@@ -78,19 +81,23 @@ function parseSortKey<Row extends object>(
   const sign = word.startsWith('-') ? -1 : 1
   const name = word.replace(/^[-+]/, '')
   const column = columns.find(column => hasTitle(column, name))
-  const isField = fields.has(name)
-  if (column === undefined && !isField) {
+  if (column === undefined && !fields.has(name)) {
     const known = [...new Set([...columns.map(({ title }) => title.toLowerCase()), ...fields])]
     throw new UsageError(`cannot sort by ${name}; choose from: ${known.join(', ')}`)
   }
-  const read = (row: Row): unknown =>
-    isField ? (row as { [field: string]: unknown })[name] : column?.value(row)
-  return { read, sign }
+  const readField = (row: Row): unknown => (row as { [field: string]: unknown })[name]
+  // A field can have a column's name and another meaning, such as a network's `vlan`, which is not its VLAN number.
+  return { read: column?.sortValue ?? column?.value ?? readField, sign }
 }
 
 function sortValueOf(value: unknown): SortValue {
   if (value === '' || value == null) return null
-  return isNumber(value) ? value : naturalSortKey(String(value))
+  if (isNumber(value)) return value
+  if (typeof value === 'string')
+    return ISO_TIME.test(value) ? Date.parse(value) : naturalSortKey(value)
+  if (Array.isArray(value)) return sortValueOf(value.map(formatCell).join())
+  const isUtilization = typeof value === 'object' && 'percent' in value
+  return sortValueOf(isUtilization ? value.percent : formatCell(value))
 }
 
 /** Missing values come last in both directions. */
@@ -110,15 +117,16 @@ function isNumber(value: unknown): value is number | bigint {
 
 /** A sort key that orders addresses, and numbers within names (`net-9`, `net-10`), numerically. */
 function naturalSortKey(text: string): string {
-  if (/^[\da-f:.]*:[\da-f:.]*(\/|-|$)/i.test(text)) return ipv6Key(text)
-  return text.toLowerCase().replace(/\d+/g, digits => digits.padStart(15, '0'))
+  const [address = '', length = ''] = text.toLowerCase().split(/[/,-]/)
+  // `~` sorts after every digit and letter, so IPv6 addresses follow all IPv4 addresses.
+  if (isIPv6(address)) return `~${ipv6Digits(address)}/${length.padStart(3, '0')}`
+  if (MAC_ADDRESS.test(text)) return text.toLowerCase()
+  return text.toLowerCase().replace(/0*(\d+)/g, (_, digits: string) => numberKey(digits))
 }
 
-/** Sort key for IPv6: fully expanded, and ordered after all IPv4 addresses. */
-function ipv6Key(text: string): string {
-  const [address = '', length = ''] = text.toLowerCase().split(/[/-]/)
-  // `~` sorts after every digit and letter.
-  return `~${ipv6Digits(address)}/${length.padStart(3, '0')}`
+/** The number of digits comes first, so that numbers of any size compare correctly as text. */
+function numberKey(digits: string): string {
+  return `${String(digits.length).padStart(3, '0')}${digits}`
 }
 
 /** The 32 hexadecimal digits of an IPv6 address. */

@@ -14,7 +14,12 @@ const columns: readonly Column<Api.DhcpScope>[] = [
   { title: 'STATE', value: stateOf },
   { title: 'SERVED BY', value: servedByText, text: true },
   { title: 'PROBING', value: row => row.probing, wide: true },
-  { title: 'LEASE TIME', value: row => leaseTimeText(row.lease_time), wide: true },
+  {
+    title: 'LEASE TIME',
+    value: row => leaseTimeText(row.lease_time),
+    sortValue: row => row.lease_time,
+    wide: true,
+  },
   { title: 'ID', value: row => row.network_id, wide: true },
 ]
 

@@ -9,7 +9,7 @@ const PAGE_ROWS_MAX = 200
 
 export const actionColumns: readonly Column<Api.Action>[] = [
   { title: 'REVISION', value: row => row.revision },
-  { title: 'TIME', value: row => localTime(row.timestamp) },
+  { title: 'TIME', value: row => localTime(row.timestamp), sortValue: row => row.timestamp },
   { title: 'USER', value: row => row.user },
   { title: 'ACTION', value: row => row.title.code, wide: true },
   { title: 'CHANGE', value: lineOf, text: true },

@@ -22,7 +22,7 @@ const timeOf = (row: Row) => ('time' in row ? row.time : row.timestamp)
 
 const columns: readonly Column<Row>[] = [
   { title: 'REVISION', value: row => row.revision },
-  { title: 'TIME', value: row => localTime(timeOf(row)) },
+  { title: 'TIME', value: row => localTime(timeOf(row)), sortValue: timeOf },
   { title: 'USER', value: row => row.user },
   { title: 'ACTION', value: row => row.action, wide: true },
   { title: 'RESOURCE', value: row => row.resource, wide: true },
@@ -38,8 +38,12 @@ const periodColumns: readonly Column<Api.HostPeriod>[] = [
   { title: 'VRF', value: row => row.vrf, optional: true },
   { title: 'HOSTNAME', value: row => row.hostname, text: true },
   { title: 'MAC', value: row => row.mac_address, optional: true },
-  { title: 'SINCE', value: row => (row.since ? localTime(row.since) : 'unknown') },
-  { title: 'UNTIL', value: row => row.until && localTime(row.until) },
+  {
+    title: 'SINCE',
+    value: row => (row.since ? localTime(row.since) : 'unknown'),
+    sortValue: row => row.since,
+  },
+  { title: 'UNTIL', value: row => row.until && localTime(row.until), sortValue: row => row.until },
   { title: 'STATE', value: row => `${row.state}${row.dhcp ? ' (DHCP)' : ''}` },
   { title: 'ID', value: row => row.allocation_id, wide: true },
 ]

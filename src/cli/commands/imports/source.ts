@@ -35,10 +35,22 @@ const sourceColumns = (nowMs: number): readonly Column<Api.Source>[] => [
   {
     title: 'LAST RUN',
     value: row => lastRunText(row, nowMs),
+    sortValue: row => row.last_run_at,
     colour: row => (row.overdue ? 'bad' : null),
   },
-  { title: 'FAILING SINCE', value: failingText, colour: () => 'bad', sparse: true },
-  { title: 'EXPECTED', value: intervalText, sparse: true },
+  {
+    title: 'FAILING SINCE',
+    value: failingText,
+    sortValue: row => row.failing_since,
+    colour: () => 'bad',
+    sparse: true,
+  },
+  {
+    title: 'EXPECTED',
+    value: intervalText,
+    sortValue: row => row.expected_interval_seconds,
+    sparse: true,
+  },
   { title: 'OWNER', value: row => row.owner, wide: true },
   { title: 'FORMAT', value: row => row.format, wide: true },
   { title: 'ACCOUNT', value: row => row.account, wide: true, text: true },
@@ -52,6 +64,7 @@ const entryColumns: readonly Column<Api.SourceEntry>[] = [
   {
     title: 'MISSING SINCE',
     value: row => row.missing_since && localTime(row.missing_since),
+    sortValue: row => row.missing_since,
     sparse: true,
   },
   { title: 'ID', value: row => row.id, wide: true },

@@ -41,6 +41,7 @@ const columnsOf = (hasSeveralVrfs: boolean): readonly Column<Row>[] => [
   {
     title: 'FULL',
     value: ({ fullness }) => fullness && fullnessText(fullness),
+    sortValue: network => network.fullness?.percent,
     colour: ({ fullness }) => (fullness && isNearlyFull(fullness) ? 'bad' : null),
   },
   { title: 'DESCRIPTION', value: network => network.description, text: true },
