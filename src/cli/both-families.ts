@@ -2,13 +2,13 @@
 import type { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../client/index.js'
 import { confinementNote } from './confinement.js'
-import { canAsk, saysYes } from './confirm.js'
+import { canAsk, type DryRunOptions, saysYes } from './confirm.js'
 import type { ProcessIo } from './context.js'
 import { readAllocation, readOtherAddress, TwoAddressesError } from './host-names.js'
 import { formatCell, isHumanReadable, type Output } from './output/output.js'
 import { familyOf } from './parse.js'
 
-export type BothOptions = { readonly both?: boolean }
+export type BothOptions = DryRunOptions & { readonly both?: boolean }
 
 export type Asking = { readonly client: Client; readonly output: Output; readonly io: ProcessIo }
 
@@ -21,8 +21,8 @@ export function withBothOption(command: Command, help: string): Command {
     .option('--no-both', 'change only this address of a dual-stack host, without prompting')
 }
 
-export function mayAsk({ io, output }: Asking, { both }: BothOptions): boolean {
-  return both === undefined && canAsk(io) && isHumanReadable(output)
+export function mayAsk({ io, output }: Asking, { both, dryRun }: BothOptions): boolean {
+  return both === undefined && !dryRun && canAsk(io) && isHumanReadable(output)
 }
 
 /**

@@ -6,7 +6,8 @@ import type { ProcessIo } from './context.js'
 import { CommandError, exitCodes } from './errors.js'
 import { type Output, show } from './output/output.js'
 
-export type ConfirmOptions = { readonly yes?: boolean; readonly dryRun?: boolean }
+export type DryRunOptions = { readonly dryRun?: boolean }
+export type ConfirmOptions = DryRunOptions & { readonly yes?: boolean }
 
 export type Preview = {
   /** What `--dry-run` prints as JSON, YAML or CSV. */
@@ -17,9 +18,19 @@ export type Preview = {
 }
 
 export function withConfirmOptions(command: Command): Command {
-  return command
-    .option('-y, --yes', 'do not prompt for confirmation')
-    .option('--dry-run', 'show what would happen, and change nothing')
+  return withDryRunOption(command.option('-y, --yes', 'do not prompt for confirmation'))
+}
+
+export function withDryRunOption(command: Command): Command {
+  return command.option('--dry-run', 'show what would happen, and change nothing')
+}
+
+/** The dry run of a command that never prompts. @param preview must have the server check the write */
+export async function showDryRun(
+  target: { readonly io: ProcessIo; readonly output: Output },
+  preview: () => Promise<Preview>,
+): Promise<void> {
+  await mayGoOn(target, { dryRun: true }, preview, null)
 }
 
 /** Has the server try the command's writes without keeping them. @throws what the writes would */

@@ -1,6 +1,12 @@
 // Tells a request that the server does not know from one with a value that it refuses.
 import { RefusedError } from '../client/index.js'
 
+const UNKNOWN_ROUTE_REASONS: readonly (string | null)[] = [
+  'no-such-path',
+  'method-not-allowed',
+  'no-dry-run',
+]
+
 /** @returns the query parameter or body field that the server does not know; null for any other error */
 export function unknownParameterOf(error: unknown): string | null {
   const body = error instanceof RefusedError ? Object(error.body) : {}
@@ -9,8 +15,7 @@ export function unknownParameterOf(error: unknown): string | null {
 
 export function isUnknownRequest(error: unknown): boolean {
   if (!(error instanceof RefusedError)) return false
-  const isUnknownRoute = error.reason === 'no-such-path' || error.reason === 'method-not-allowed'
-  return isUnknownRoute || unknownParameterOf(error) !== null
+  return UNKNOWN_ROUTE_REASONS.includes(error.reason) || unknownParameterOf(error) !== null
 }
 
 /** For a lookup that tries the user's text in a filter, which refuses text that it could never match. */

@@ -138,15 +138,23 @@ export class Client {
    */
   async check(request: ApiRequest): Promise<readonly Api.Warning[] | null> {
     try {
+      return (await this.preview<Pick<Api.DryRun, 'warnings'>>(request)).warnings ?? []
+    } catch (error) {
+      if (error instanceof RefusedError && error.reason === 'no-dry-run') return null
+      throw error
+    }
+  }
+
+  /**
+   * Like `check`, but returns the whole answer, such as the address that would be allocated.
+   * @throws RefusedError, as the real request would, or if the request has no dry run
+   */
+  async preview<Body = unknown>(request: ApiRequest): Promise<Body> {
+    try {
       const path = `${DRY_RUN_PREFIX}${request.path}`
-      const { answer } = await this.callWithHeaders<Pick<Api.DryRun, 'warnings'>>({
-        ...request,
-        path,
-      })
-      return answer.warnings ?? []
+      return (await this.callWithHeaders<Body>({ ...request, path })).answer
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error
-      if (error.reason === 'no-dry-run') return null
       throw new RefusedError(error.status, error.message, request.path, error.body, error.reason)
     }
   }

@@ -8,6 +8,7 @@ export const SETUP: readonly string[] = [
   'network add 10.2.0.0/16',
   'network add 10.2.0.0/24',
   'network add 10.2.1.0/24',
+  'network add 2001:db8::/64',
   'vrf add lab',
   'range add 10.1.0.20-49 --name printers',
   'allocate -n net-1 --ip 10.1.0.70-79',
@@ -30,6 +31,11 @@ export const SETUP: readonly string[] = [
 
 /** The arguments of each mode that needs a value. The test itself adds each option that takes none. */
 export const COMMANDS: { readonly [command: string]: readonly string[] } = {
+  allocate: ['-n net-1 -k 2', '--ip 10.1.0.9 --holder ci', '-n net-1 -n 2001:db8::/64'],
+  edit: ['10.1.0.5 --mac 02:00:00:00:00:01', '10.1.0.5 db-1 -d spare'],
+  move: ['10.1.0.5 10.1.0.9', '10.1.0.5 db-1 -n net-3'],
+  'vrf edit': ['lab --name test', 'lab --target-from targets'],
+  'cluster remove': ['2 --force'],
   'cluster recover': ['--data-dir DIR/restored'],
   'dhcp disable': ['net-1'],
   'dhcp off': ['net-1'],

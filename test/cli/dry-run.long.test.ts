@@ -100,6 +100,7 @@ t.test('dry runs', async t => {
   writeFileSync(join(world.directory, 'hosts.csv'), SHEET)
   values.set('IMPORT', /--undo (\w+)/.exec(await succeed('import DIR/hosts.csv --yes'))?.[1] ?? '')
   applyRun(gateway, 'listing', [host('10.1.0.6')])
+  await succeed('cluster add 2 127.0.0.1:5002 --no-wait')
   await succeed('allocate --ip 10.1.0.5')
   values.set('REVISION', String(revision()))
 
@@ -121,6 +122,24 @@ t.test('dry runs', async t => {
         }
     t.ok(Buffer.concat(readStoppedStates(world)).equals(Buffer.concat(states)), 'stopped nodes')
     t.match(await run('import --apply IMPORT --dry-run'), { code: 2 })
+  })
+
+  await t.test('a dry run has the result or the refusal of the real command', async t => {
+    for (const [line, code, text] of [
+      ['allocate -n net-3 -k 2', 0, 'This would allocate 10.2.0.1-10.2.0.2.\nNothing was changed.'],
+      ['allocate -n net-3 -n 2001:db8::/64', 0, /allocate 10.2.0.1\.\n.*allocate 2001:db8::1\./],
+      ['allocate --ip 10.1.0.5', 1, '(409)'],
+      ['edit db-1 -H db-2', 0, /change 10.7.1.1 to:\n +hostname: db-2\n/],
+      ['edit db-1 --mac none', 1, 'mac_address'],
+      ['move db-1 -n net-3', 0, 'move db-1 from 10.7.1.1 to 10.2.0.1.'],
+      ['move db-1 10.1.0.5', 1, '(409)'],
+      ['vrf edit lab --target-from targets', 0, /import_targets: +65000:1000/],
+      ['vrf edit lab --name default', 1, '(409)'],
+      ['cluster remove 9 --force', 1, '(404)'],
+    ] as const) {
+      const ended = await run(`${line} --dry-run`)
+      t.match({ code: ended.code, text: ended.out + ended.err }, { code, text }, line)
+    }
   })
 
   await t.test('the preview of a file or a copy stores only its plan', async t => {

@@ -30,6 +30,21 @@ t.test('an unknown path or parameter is blamed on the server only if that is old
   }
 })
 
+t.test('a dry run that the server lacks fails, and the write is never sent', async t => {
+  const writes: string[] = []
+  const server = createServer(({ method, url = '' }, response) => {
+    if (method !== 'GET') writes.push(url)
+    if (url === '/version') response.end(JSON.stringify({ version: '1.5.0' }))
+    else if (method === 'GET') response.end(JSON.stringify([{ id: 'vrf-2', name: 'lab' }]))
+    else response.writeHead(400).end(JSON.stringify({ error: 'Refused.', reason: 'no-dry-run' }))
+  })
+  await withServer(server, async url => {
+    for (const line of ['vrf edit lab -d x --dry-run', 'cluster remove 2 --dry-run'])
+      t.match(await ipam(line.split(' '), { IPAM_SERVER: url }), { code: 1, err: NOTE }, line)
+  })
+  t.same(writes, ['/dry-run/api/v1/vrfs/vrf-2', '/dry-run/api/v1/cluster/nodes/2'])
+})
+
 t.test('a wrong URL is not blamed on the server', async t => {
   const { url } = await startHarness(t)
   const { code, err } = await ipam(['site', 'list'], { IPAM_SERVER: `${url}/wrong` })

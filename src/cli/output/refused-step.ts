@@ -2,6 +2,8 @@
 import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { CommandError, exitCodes } from '../errors.js'
 
+export type NamedStep = readonly [name: string, step: Api.Transaction['steps'][number]]
+
 /** @param names of the steps, in order @returns null if the error is not that of a step */
 export function refusedStepMessage(error: unknown, names: readonly string[]): string | null {
   if (!(error instanceof RefusedError)) return null
@@ -17,7 +19,7 @@ export function refusedStepMessage(error: unknown, names: readonly string[]): st
  */
 export async function applyNamedSteps(
   client: Client,
-  steps: readonly (readonly [name: string, step: Api.Transaction['steps'][number]])[],
+  steps: readonly NamedStep[],
   mode: 'call' | 'check' = 'call',
 ): Promise<void> {
   const body = { steps: steps.map(([, step]) => step) }

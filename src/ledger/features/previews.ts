@@ -53,6 +53,7 @@ export const PREVIEWS: ReadonlySet<string> = new Set([
   'api-token.revoke',
   'country.delete',
   'region.retire',
+  'member.remove',
 ] satisfies Command['type'][])
 
 /** Whether a copy of the state for the command's preview needs the rows that have ended, which can be most of it. */

@@ -1,7 +1,8 @@
 // ipam allocate: one allocation, or one of each family in a transaction.
 
 import { Command } from 'commander'
-import type { Api, Client } from '../../../client/index.js'
+import type { Api, ApiRequest, Client } from '../../../client/index.js'
+import { type DryRunOptions, type Preview, showDryRun, withDryRunOption } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { CommandError, exitCodes } from '../../errors.js'
 import { hostNetworkFields, showsHostNetwork } from '../../host-network.js'
@@ -21,10 +22,18 @@ import { type PlaceOptions, placesOf, withPlaceOptions } from './allocate-places
 import { addressesOf, fqdnText, untilText, warnOfDuplicateMac } from './allocation.js'
 import { type HolderOptions, take, withHolderOption } from './holder.js'
 
+const PATH = '/api/v1/allocations'
 const REPEATABLE = ['--network', '--ip', '--family', '--network-tags', '--tags', '--field']
 
-type Flags = { readonly shared?: true; readonly force?: true }
+type Flags = DryRunOptions & { readonly shared?: true; readonly force?: true }
 type Options = PlaceOptions & HostOptions & ExpiryOptions & HolderOptions & Flags
+
+/** A node of 1.6.0 checks the request, but does not say which addresses it would choose. */
+type Planned = {
+  readonly allocations?: readonly (Pick<Api.Allocation, 'ip' | 'end_ip'> & {
+    readonly repeated: boolean
+  })[]
+}
 
 export function allocateCommand(io: ProcessIo): Command {
   const command = withPlaceOptions(withClientOptions(new Command('allocate')))
@@ -37,17 +46,14 @@ export function allocateCommand(io: ProcessIo): Command {
     'with --ip: allocate the address even if a DHCP client may still have it; use only if that client is gone',
   )
   warnOfRepeats(withExpiryOptions(withHostOptions(command)), REPEATABLE, io)
-  return command.action(async (options: Options) => {
+  return withDryRunOption(command).action(async (options: Options) => {
     const { client, output } = contextOf(command, io)
     const bodies = await bodiesOf(client, options, io)
+    if (options.dryRun) return showDryRun({ io, output }, () => previewOf(client, bodies))
     const answer =
       bodies.length > 1
         ? await takeBoth(client, bodies, io)
-        : await take<Api.Allocation>(
-            client,
-            { path: '/api/v1/allocations', body: { ...bodies[0] } },
-            io,
-          )
+        : await take<Api.Allocation>(client, { path: PATH, body: { ...bodies[0] } }, io)
     const rows = [answer].flat()
     const lineOf = (row: Api.Allocation): string =>
       `${addressesOf(row)} allocated as ${row.id}${untilText(row, options)}.${fqdnText(row)}`
@@ -98,14 +104,31 @@ async function takeBoth(
   bodies: readonly Api.NewAllocation[],
   { stderr }: ProcessIo,
 ): Promise<Api.Allocation[]> {
+  const { answer, status } = await client
+    .callWithHeaders<{ results: Api.Allocation[] }>(transactionOf(bodies))
+    .catch(throwWithFamily)
+  if (status === 200) stderr(`${bodies[0]?.holder} had them already.\n`)
+  return answer.results
+}
+
+async function previewOf(client: Client, bodies: readonly Api.NewAllocation[]): Promise<Preview> {
+  const request: ApiRequest =
+    bodies.length > 1 ? transactionOf(bodies) : { method: 'POST', path: PATH, body: bodies[0] }
+  const { allocations } = await client.preview<Planned>(request).catch(throwWithFamily)
+  const lines = allocations?.map(row =>
+    row.repeated
+      ? `${bodies[0]?.holder} already has ${addressesOf(row)}.`
+      : `This would allocate ${addressesOf(row)}.`,
+  )
+  return { answer: { allocations }, lines: lines ?? ['The allocation would succeed.'] }
+}
+
+function transactionOf(bodies: readonly Api.NewAllocation[]): ApiRequest {
   const body = { steps: bodies.map(allocate => ({ allocate })) }
-  const request = { method: 'POST', path: '/api/v1/transactions', body } as const
-  try {
-    const { answer, status } = await client.callWithHeaders<{ results: Api.Allocation[] }>(request)
-    if (status === 200) stderr(`${bodies[0]?.holder} had them already.\n`)
-    return answer.results
-  } catch (error) {
-    const message = refusedStepMessage(error, ['IPv4', 'IPv6'])
-    throw message === null ? error : new CommandError(message, exitCodes.refused)
-  }
+  return { method: 'POST', path: '/api/v1/transactions', body }
+}
+
+function throwWithFamily(error: unknown): never {
+  const message = refusedStepMessage(error, ['IPv4', 'IPv6'])
+  throw message === null ? error : new CommandError(message, exitCodes.refused)
 }

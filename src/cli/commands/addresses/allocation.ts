@@ -45,7 +45,7 @@ const columnsOf = ({ network, vrf }: NetworkColumns): readonly Column<Api.Alloca
   { title: 'DESCRIPTION', value: row => row.description, text: true },
 ]
 
-export function addressesOf(row: Api.Allocation | Api.Reservation): string {
+export function addressesOf(row: Pick<Api.Allocation, 'ip' | 'end_ip'> | Api.Reservation): string {
   if ('cidr' in row) return row.cidr ?? row.ip
   return row.end_ip === null ? row.ip : `${row.ip}-${row.end_ip}`
 }

@@ -7,13 +7,14 @@ import {
   takeOneOrBoth,
   withBothOption,
 } from '../../both-families.js'
+import { type Preview, showDryRun, withDryRunOption } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { readAllocation } from '../../host-names.js'
 import { named } from '../../named-argument.js'
 import { resolveHolderId, type Scope } from '../../names.js'
-import { show } from '../../output/output.js'
-import { applyNamedSteps } from '../../output/refused-step.js'
+import { formatFields, show } from '../../output/output.js'
+import { applyNamedSteps, type NamedStep } from '../../output/refused-step.js'
 import { localTime } from '../../output/times.js'
 import { textOrNull } from '../../parse.js'
 import {
@@ -63,29 +64,33 @@ export function editCommand(io: ProcessIo): Command {
       "\nSeveral hosts are changed together, or not at all.\nAn empty value clears a field: --owner '' or --field rack=",
     )
   withBothOption(command, 'apply to both addresses of a dual-stack host')
-  return command.action(async (names: readonly string[], options: EditOptions) => {
-    const { client, output } = contextOf(command, io)
-    if (names.length > 1 && (options.hostname || options.mac))
-      throw new UsageError('a --hostname or --mac is for one host; edit each of them separately')
-    const details = await hostDetailsOf(client, options)
-    const patches: Patches = {
-      reservation: requireChange({ ...details, reason: textOrNull(options.reason) }),
-      allocation: { ...details, force: options.force },
-    }
-    const targets = await findTargets({ client, output, io }, names, options)
-    const [first] = targets
-    const isList = names.length > 1 || targets.length > 1 || options.both
-    const answer =
-      first === undefined || isList
-        ? await updateTogether(client, targets, patches)
-        : await updateOne(client, first.id, patches)
-    const rows = [answer].flat()
-    const lineOf = (row: Edited): string =>
-      `${addressesOf(row)} changed.${isAllocation(row) ? fqdnText(row) : ''}`
-    await show(output, answer, () => rows.map(lineOf).join('\n'))
-    if (details.mac_address)
-      for (const row of rows.filter(isAllocation)) await warnOfDuplicateMac(client, row, io)
-  })
+  return withDryRunOption(command).action(
+    async (names: readonly string[], options: EditOptions) => {
+      const { client, output } = contextOf(command, io)
+      if (names.length > 1 && (options.hostname || options.mac))
+        throw new UsageError('a --hostname or --mac is for one host; edit each of them separately')
+      const details = await hostDetailsOf(client, options)
+      const patches: Patches = {
+        reservation: requireChange({ ...details, reason: textOrNull(options.reason) }),
+        allocation: { ...details, force: options.force },
+      }
+      const targets = await findTargets({ client, output, io }, names, options)
+      if (options.dryRun)
+        return showDryRun({ io, output }, () => previewOf(client, targets, patches))
+      const [first] = targets
+      const isList = names.length > 1 || targets.length > 1 || options.both
+      const answer =
+        first === undefined || isList
+          ? await updateTogether(client, targets, patches)
+          : await updateOne(client, first.id, patches)
+      const rows = [answer].flat()
+      const lineOf = (row: Edited): string =>
+        `${addressesOf(row)} changed.${isAllocation(row) ? fqdnText(row) : ''}`
+      await show(output, answer, () => rows.map(lineOf).join('\n'))
+      if (details.mac_address)
+        for (const row of rows.filter(isAllocation)) await warnOfDuplicateMac(client, row, io)
+    },
+  )
 }
 
 /** A host that is named twice is changed once. @throws UsageError, RefusedError */
@@ -130,14 +135,38 @@ async function updateTogether(
   targets: readonly Target[],
   patches: Patches,
 ): Promise<Edited[]> {
+  await applyNamedSteps(client, namedStepsOf(targets, patches))
+  return readTargets(client, targets)
+}
+
+async function previewOf(
+  client: Client,
+  targets: readonly Target[],
+  patches: Patches,
+): Promise<Preview> {
+  await applyNamedSteps(client, namedStepsOf(targets, patches), 'check')
+  const rows = await readTargets(client, targets)
+  const changes = Object.fromEntries(
+    Object.entries(patches.reservation).filter(([, value]) => value !== undefined),
+  )
+  const lines = [
+    `This would change ${rows.map(addressesOf).join(', ')} to:`,
+    ...formatFields(changes)
+      .split('\n')
+      .map(line => `  ${line}`),
+  ]
+  return { answer: { ids: rows.map(({ id }) => id), changes }, lines }
+}
+
+function namedStepsOf(targets: readonly Target[], patches: Patches): NamedStep[] {
   const stepsOf = (id: string): Api.Transaction['steps'] =>
     isReservation(id)
       ? [{ update_reservation: { id, ...patches.reservation } }]
       : updateSteps(id, patches.allocation)
-  await applyNamedSteps(
-    client,
-    targets.flatMap(({ id, name }) => stepsOf(id).map(step => [name, step] as const)),
-  )
+  return targets.flatMap(({ id, name }) => stepsOf(id).map((step): NamedStep => [name, step]))
+}
+
+async function readTargets(client: Client, targets: readonly Target[]): Promise<Edited[]> {
   const rows: Edited[] = []
   // One request at a time, because a long list would otherwise open a connection for each host.
   for (const { id } of targets) rows.push(await readEdited(client, id))

@@ -1,7 +1,7 @@
 // ipam move: gives hosts other addresses, all of them or none.
 
 import { Command, Option } from 'commander'
-import { type Api, type Client, RefusedError } from '../../../client/index.js'
+import { type Api, type ApiRequest, type Client, RefusedError } from '../../../client/index.js'
 import {
   type Asking,
   addressesOfHost,
@@ -11,7 +11,7 @@ import {
   warnIfAlone,
   withBothOption,
 } from '../../both-families.js'
-import { saysYes } from '../../confirm.js'
+import { type Preview, saysYes, showDryRun, withDryRunOption } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { CommandError, exitCodes, UsageError } from '../../errors.js'
 import { isHostName, readAllocation, readOtherAddress } from '../../host-names.js'
@@ -33,6 +33,9 @@ type Options = TargetOptions & BothOptions & { readonly force?: true }
 
 /** `name` is what the user calls the address. */
 type Move = { readonly name: string; readonly host: Api.Allocation; readonly target: Target }
+
+/** A node of 1.6.0 checks the request, but does not say which addresses it would choose. */
+type Planned = { readonly moves?: readonly { readonly to: string }[] }
 
 export function moveCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('move'))
@@ -59,18 +62,16 @@ export function moveCommand(io: ProcessIo): Command {
     command,
     "also move each dual-stack host's other address, to a network on the destination's VLAN",
   )
-  return command.action(async (words: readonly string[], flags: Options) => {
+  return withDryRunOption(command).action(async (words: readonly string[], flags: Options) => {
     const { client, output } = contextOf(command, io)
     const { names, ...options } = parseWords(words, flags)
     const targets = await findTargets(client, options)
     const moves = await planMoves({ client, output, io }, names, targets, options)
     await checkMoves(client, moves, options)
-    const rows = await move(client, moves, options).catch(error => {
-      throw explained(error, moves)
-    })
-    const place = options.toVrf === undefined ? '' : ` in VRF ${options.toVrf}`
+    if (options.dryRun) return showDryRun({ io, output }, () => previewOf(client, moves, options))
+    const rows = await move(client, moves, options)
     const lineOf = (row: Api.Allocation, index: number): string =>
-      `${row.hostname ? `${formatCell(row.hostname)} moved` : 'Moved'} from ${moves[index]?.host.ip} to ${row.ip}${place}, as ${row.id}.${fqdnText(row)}`
+      `${row.hostname ? `${formatCell(row.hostname)} moved` : 'Moved'} from ${moves[index]?.host.ip} to ${row.ip}${vrfText(options)}, as ${row.id}.${fqdnText(row)}`
     const isList = rows.length > 1 || targets.length > 1 || options.both
     await show(output, isList ? rows : rows[0], () => rows.map(lineOf).join('\n'))
   })
@@ -184,27 +185,50 @@ async function checkMoves(
 async function move(
   client: Client,
   moves: readonly Move[],
-  { force }: Options,
+  options: Options,
 ): Promise<readonly Api.Allocation[]> {
+  const { answer } = await client
+    .callWithHeaders<Api.Allocation | Api.BulkResult>(requestOf(moves, options))
+    .catch(error => throwExplained(error, moves))
+  return 'allocations' in answer ? answer.allocations : [answer]
+}
+
+async function previewOf(
+  client: Client,
+  moves: readonly Move[],
+  options: Options,
+): Promise<Preview> {
+  const { moves: planned } = await client
+    .preview<Planned>(requestOf(moves, options))
+    .catch(error => throwExplained(error, moves))
+  const lines = moves.map(({ host }, index) => {
+    const subject = host.hostname ? `${formatCell(host.hostname)} from ${host.ip}` : host.ip
+    return `This would move ${subject} to ${planned?.[index]?.to ?? 'its new address'}${vrfText(options)}.`
+  })
+  return { answer: { moves: planned }, lines }
+}
+
+function vrfText({ toVrf }: Options): string {
+  return toVrf === undefined ? '' : ` in VRF ${toVrf}`
+}
+
+function requestOf(moves: readonly Move[], { force }: Options): ApiRequest {
   const [only, another] = moves
   if (only !== undefined && another === undefined) {
     const params = { id: only.host.id }
     const body = { ...only.target.body, force }
-    return [
-      await client.call({ method: 'POST', path: '/api/v1/allocations/{id}/move', params, body }),
-    ]
+    return { method: 'POST', path: '/api/v1/allocations/{id}/move', params, body }
   }
   const steps = moves.map(({ host, target }) => ({ move: { id: host.id, ...target.body, force } }))
-  const path = '/api/v1/allocations/bulk'
-  return (await client.call({ method: 'POST', path, body: { steps } })).allocations
+  return { method: 'POST', path: '/api/v1/allocations/bulk', body: { steps } }
 }
 
 /** Names the host where the server counts steps. */
-function explained(error: unknown, moves: readonly Move[]): unknown {
+function throwExplained(error: unknown, moves: readonly Move[]): never {
   const reason = refusedStepMessage(
     error,
     moves.map(({ name }) => name),
   )
-  if (reason === null) return error
-  return new CommandError(`${reason}\nNo host was moved.`, exitCodes.refused)
+  if (reason === null) throw error
+  throw new CommandError(`${reason}\nNo host was moved.`, exitCodes.refused)
 }

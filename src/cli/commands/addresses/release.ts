@@ -21,7 +21,7 @@ import { isHostName, readAllocation } from '../../host-names.js'
 import { named } from '../../named-argument.js'
 import { resolveAllocationId, type Scope } from '../../names.js'
 import { formatCell, show } from '../../output/output.js'
-import { applyNamedSteps } from '../../output/refused-step.js'
+import { applyNamedSteps, type NamedStep } from '../../output/refused-step.js'
 import { wholeNumber } from '../../parse.js'
 import { addressesOf } from './allocation.js'
 import { type HolderOptions, letGo } from './holder.js'
@@ -58,7 +58,7 @@ export function releaseCommand(io: ProcessIo): Command {
   withBothOption(command, 'apply to both addresses of a dual-stack host')
   return withConfirmOptions(command).action(async (names: readonly string[], options: Options) => {
     const { client, output } = contextOf(command, io)
-    const { holder, pool, revision, dryRun } = options
+    const { holder, pool, revision } = options
     const [name] = names
     checkCombination(names, options)
     const asking = { client, output, io }
@@ -66,7 +66,7 @@ export function releaseCommand(io: ProcessIo): Command {
     if (name === undefined)
       throw new UsageError("missing required argument 'id-or-ip'\n(--holder will do too)")
     if (pool !== undefined) throw new UsageError('--pool needs --holder')
-    const skipsQuestions = revision !== undefined || options.yes || dryRun
+    const skipsQuestions = revision !== undefined || options.yes
     const choice = skipsQuestions ? { both: false, ...options } : options
     if (names.length === 1) return releaseOne(asking, name, choice)
     const addresses = await findAddresses(asking, names, choice)
@@ -156,10 +156,7 @@ function previewOf(addresses: readonly Api.Allocation[]): Preview {
 }
 
 /** Each step carries a revision, so a host that changed after the preview stops the whole release. */
-function stepsOf(
-  addresses: readonly Api.Allocation[],
-  { force }: Options,
-): Parameters<typeof applyNamedSteps>[1] {
+function stepsOf(addresses: readonly Api.Allocation[], { force }: Options): NamedStep[] {
   return addresses.map(({ id, ip, revision }) => [ip, { release: { id, revision, force } }])
 }
 

@@ -11,6 +11,7 @@ import {
   mayHaveLastHold,
 } from '../../../lib/index.js'
 import { awaitMemberChange, type MemberChange } from '../../await-member-change.js'
+import { type DryRunOptions, showDryRun, withDryRunOption } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { named } from '../../named-argument.js'
 import { show } from '../../output/output.js'
@@ -47,7 +48,9 @@ export function memberCommands(io: ProcessIo): Command[] {
     .addArgument(named('<id>', 'nodes', 'id of the node to remove').argParser(wholeNumber))
     .option('--force', 'remove the node even if no quorum of the remaining voters is reachable')
     .option('-y, --yes', 'do not prompt if the node is the last one with the upgrade hold')
-  remove.action((id: number, options: ForceOption) => run(remove, removal(id, options)))
+  withDryRunOption(remove).action((id: number, options: ForceOption & DryRunOptions) =>
+    (options.dryRun ? previewRemoval : runChange)(remove, io, removal(id, options)),
+  )
   const replace = memberCommand('replace')
     .description(
       'replace a node with one started with --join, in one step once the new node has caught up',
@@ -218,6 +221,18 @@ async function runChange(command: Command, io: ProcessIo, change: Change): Promi
   const text = wait ? change.doneMessage(status) : 'The change is under way: ipam cluster status'
   if (output.format === 'json') output.write(`${JSON.stringify({ done: wait })}\n`)
   else await show(output, { done: wait }, () => text)
+}
+
+async function previewRemoval(command: Command, io: ProcessIo, change: Change): Promise<void> {
+  const { client, output } = contextOf(command, io)
+  const { request, removedNodeId: id } = change
+  await showDryRun({ io, output }, async () => {
+    await client.preview(request).catch(throwWithForceOption)
+    return {
+      answer: { removed: id },
+      lines: [`This would remove node ${id}. Its id could not be used again.`],
+    }
+  })
 }
 
 /** The server names its query parameter, for which the command line has an option. */

@@ -5,8 +5,11 @@ import {
   type ConfirmOptions,
   checkOf,
   counted,
+  type DryRunOptions,
   mayGoOn,
+  showDryRun,
   withConfirmOptions,
+  withDryRunOption,
 } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { named } from '../../named-argument.js'
@@ -73,15 +76,13 @@ function showCommand(io: ProcessIo): Command {
   const command = newCommand('show', 'show a VRF with its route distinguisher and targets')
   return command.action(async (name: string) => {
     const { client, output } = contextOf(command, io)
-    await show(output, await findVrf(client, name), vrf =>
-      formatFields({
-        id: vrf.id,
-        name: vrf.name,
-        description: vrf.description,
-        ...routingFields(vrf),
-      }),
-    )
+    await show(output, await findVrf(client, name), describe)
   })
+}
+
+function describe(vrf: Api.Vrf): string {
+  const { id, name, description } = vrf
+  return formatFields({ id, name, description, ...routingFields(vrf) })
 }
 
 function editCommand(io: ProcessIo): Command {
@@ -91,7 +92,8 @@ function editCommand(io: ProcessIo): Command {
   )
     .option('--name <name>', 'new name of the VRF')
     .option('-d, --description <text>')
-  return withRoutingOptions(command).action(async (name: string, options: VrfOptions) => {
+  withDryRunOption(withRoutingOptions(command))
+  return command.action(async (name: string, options: VrfOptions & DryRunOptions) => {
     const { client, output } = contextOf(command, io)
     const body = requireChange({
       name: options.name,
@@ -99,12 +101,14 @@ function editCommand(io: ProcessIo): Command {
       ...routingOf(options),
     })
     const { id } = await findVrf(client, name)
-    const answer = await client.call({
-      method: 'PATCH',
-      path: `${PATH}/{id}`,
-      params: { id },
-      body,
-    })
+    const request = { method: 'PATCH', path: `${PATH}/{id}`, params: { id }, body } as const
+    if (options.dryRun)
+      return showDryRun({ io, output }, async () => {
+        const { vrf } = await client.preview<{ readonly vrf: Api.Vrf }>(request)
+        const lines = [`This would change VRF ${name} to:`, ...describe(vrf).split('\n')]
+        return { answer: { vrf }, lines }
+      })
+    const answer = await client.call(request)
     await show(output, answer, vrf => `VRF ${vrf.name} changed.${routingText(vrf, options)}`)
   })
 }

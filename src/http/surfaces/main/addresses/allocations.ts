@@ -21,6 +21,7 @@ import * as schemas from '../schemas.js'
 import { inheritedOf, labelParameters } from '../sites/inherited-labels.js'
 import * as views from '../views.js'
 import { addressListRoutes } from './address-list.js'
+import { previewOfAllocation, previewOfBulk, previewOfMove } from './address-previews.js'
 import {
   allocationCommand,
   moveCommand,
@@ -33,7 +34,6 @@ import { listExpiringOrConflicting } from './allocation-selections.js'
 import { bulkCommand, presentBulk } from './allocation-steps.js'
 import { hostParameters, isSearch, listFound } from './found-allocations.js'
 import { allocationsAt } from './lookups.js'
-import { previewOfBulk, previewOfMove } from './move-previews.js'
 import { refuseAmbiguousAddresses, refuseAmbiguousSteps } from './omitted-vrf.js'
 import { otherAddressJson, submitForHosts } from './other-family.js'
 
@@ -50,6 +50,7 @@ const createAllocation = defineRoute({
   permission: 'allocate',
   previewable: true,
   scoped: true,
+  previewFields: previewOfAllocation,
   body: schemas.NewAllocation,
   example: { network_id: 'net-1', hostname: 'web-1' },
   answers: {

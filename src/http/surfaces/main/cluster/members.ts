@@ -14,7 +14,6 @@ import {
 } from '../../../../service/index.js'
 import type { Call } from '../../../call.js'
 import { type CommandResult, resultOrThrow, submit } from '../../../commands/submit.js'
-import { DRY_RUN_ANSWER } from '../../../dry-run.js'
 import { idempotencyOf } from '../../../request/request-headers.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { ErrorBody } from '../schemas.js'
@@ -76,7 +75,7 @@ const removeNode = defineRoute({
     'Returns when done. A leader hands over first. The id is never reused. Removing a node that is replacing another cancels the replacement. Unless forced, removal waits (`held` in the status) until a majority can store writes without the node. Removing the last node with an upgrade hold gives the warning `last-upgrade-hold`.',
   permission: 'admin',
   guarded: true,
-  previewable: 'answers',
+  previewable: true,
   query: Type.Object({ force }),
   answers: {
     204: { description: 'The node is removed and can be stopped.' },
@@ -89,7 +88,6 @@ const removeNode = defineRoute({
     if (query.force === true) await requireRemainingVoter(call.access, nodeId)
     else await requireLiveQuorum(call.access, nodeId)
     warnOfLastHold(call.access, nodeId)
-    if (call.access.rehearsal !== null) return DRY_RUN_ANSWER
     const forced = query.force === true ? ({ forced: true } as const) : {}
     // In place of a body, so that one Idempotency-Key cannot stand for both kinds of removal.
     const asked = query.force === true ? forced : null

@@ -31,8 +31,11 @@ export async function writeVrf(
   const { result, headers } = await (changesRouting
     ? submitWithRouting(call, command, body)
     : submit(call, command, body))
-  const last = result.type === 'transaction' ? (result.results.at(-1) as Result) : result
-  return { vrf: expectVrf(last), headers }
+  return { vrf: writtenVrf(result), headers }
+}
+
+export function writtenVrf(result: Result): Vrf {
+  return expectVrf(result.type === 'transaction' ? (result.results.at(-1) as Result) : result)
 }
 
 async function submitWithRouting(

@@ -12,7 +12,7 @@ import { formatId, notFound, requireId } from '../../../request/ids.js'
 import { ifMatchRevision, isNotModified } from '../../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../../route.js'
 import * as schemas from './vrf-schemas.js'
-import { writeVrf } from './vrf-writes.js'
+import { writeVrf, writtenVrf } from './vrf-writes.js'
 
 const tag = 'VRFs'
 
@@ -84,7 +84,11 @@ const updateVrf = defineRoute({
   tag,
   summary: 'Change a VRF',
   permission: 'update',
+  previewable: true,
   conditional: true,
+  previewFields: ({ view }, result) => ({
+    vrf: JSON.parse(schemas.Vrf.toJson(writtenVrf(result), view.reads)),
+  }),
   body: schemas.VrfPatch,
   example: { description: 'Customer A' },
   answers: { 200: { description: 'The updated VRF.', schema: schemas.Vrf.schema } },

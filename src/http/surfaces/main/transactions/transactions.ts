@@ -8,6 +8,7 @@ import { isRepeated } from '../../../commands/holder-fields.js'
 import { type CommandResult, expectNetwork } from '../../../commands/submit.js'
 import { Block, IpPool } from '../../../resources/ip-pools.js'
 import { defineRoute, type Route } from '../../../route.js'
+import { previewOfTransaction } from '../addresses/address-previews.js'
 import { networkJson } from '../addresses/lookups.js'
 import { refuseAmbiguousSteps } from '../addresses/omitted-vrf.js'
 import { submitForHosts } from '../addresses/other-family.js'
@@ -33,6 +34,7 @@ const transact = defineRoute({
   permission: 'read',
   previewable: true,
   scoped: true,
+  previewFields: previewOfTransaction,
   body: Transaction,
   example: {
     steps: [
