@@ -1,5 +1,5 @@
-// Lets add, list, show, edit and delete work wherever a noun has that action under another verb.
-import type { Command } from 'commander'
+// Lets add, list, show, edit and delete work wherever a noun has that action under another verb, and --tag for --tags.
+import { type Command, Option } from 'commander'
 
 type Verb = 'add' | 'list' | 'show' | 'edit' | 'delete'
 
@@ -29,7 +29,18 @@ export const ALIASES: ReadonlyMap<string, readonly Verb[]> = new Map<string, Ver
 /** @param path the command's words after `ipam` */
 export function withAliases(command: Command, path: string = command.name()): Command {
   for (const child of command.commands) withAliases(child, `${path} ${child.name()}`)
+  acceptSingularTag(command)
   return command.aliases(ALIASES.get(path) ?? [])
+}
+
+/** In a command that edits, `--tag` would read as adding one tag, although `--tags` replaces them all. */
+const SINGULAR_TAG_COMMANDS: readonly string[] = ['list', 'export', 'add', 'allocate']
+
+function acceptSingularTag(command: Command): void {
+  const has = (flag: string): boolean => command.options.some(({ long }) => long === flag)
+  if (!SINGULAR_TAG_COMMANDS.includes(command.name()) || !has('--tags') || has('--tag')) return
+  command.addOption(new Option('--tag <tag>').hideHelp())
+  command.on('option:tag', (value: string) => command.emit('option:tags', value))
 }
 
 export function spellingsOf(command: Command): string[] {

@@ -62,7 +62,7 @@ export type Context = Omit<Connection, 'token' | 'tokenFile'> & {
 }
 
 /** The commands that only read, and whose tables are better old than missing. */
-const READING_COMMANDS = ['who', 'list', 'show', 'stats', 'search', 'history', 'leases']
+const READING_COMMANDS = ['who', 'list', 'show', 'stats', 'free', 'search', 'history', 'leases']
 
 /** The commands that can run for days. The writes of any other command are one action in the history. */
 const REPEATING_COMMANDS = ['scan']

@@ -1,4 +1,4 @@
-// The headings of `ipam --help`, and the order of the commands under them.
+// The headings of `ipam help`, and the order of the commands under them.
 
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Addresses:': ['allocate', 'list', 'edit', 'move', 'renew', 'release', 'holder'],

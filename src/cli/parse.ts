@@ -9,6 +9,11 @@ export function wholeNumber(text: string): number {
   return Number(text)
 }
 
+/** Accepts `26` and `/26`. */
+export function prefixLength(text: string): number {
+  return wholeNumber(text.replace(/^\//, ''))
+}
+
 export function positiveNumber(text: string): number {
   const value = Number(text)
   if (!(value > 0)) throw new InvalidArgumentError('A number above 0 is needed.')
@@ -33,6 +38,11 @@ export function addressSpan(text: string): { readonly first: string; readonly la
   const [, first, end] = /^\s*(\S+?)\s*-\s*(\S+)\s*$/.exec(text) ?? []
   if (first === undefined || end === undefined) return { first: text }
   return { first, last: /[.:]/.test(end) ? end : first.replace(/[^.:]*$/, end) }
+}
+
+/** Whether the text is written like a network's CIDR or id. The server checks the details. */
+export function namesNetwork(text: string): boolean {
+  return /^([\da-f.:]+\/\d+|net-\d+)$/i.test(text.trim())
 }
 
 /** For a filter: a script's unset variable must not match everything. */

@@ -25,6 +25,8 @@ import {
 } from './errors.js'
 import { headingOf, inHelpOrder } from './help-groups.js'
 import { warnOfIgnoredOptions } from './ignored-options.js'
+import { refuseOtherWords } from './other-words.js'
+import { overviewOf } from './overview.js'
 import { paintFor } from './output/terminal.js'
 import { isUnknownRequest } from './refusal-kinds.js'
 
@@ -83,7 +85,9 @@ export async function runProgram(
     isSignedIn = hasToken
   }
   try {
-    const invoked = invokedEntries(program, args)
+    const path = invokedPath(args)
+    refuseOtherWords(path)
+    const invoked = entriesNamed(program, path[0])
     const localNode = await findLocalNode(io.environment)
     const root = await commandTree(
       { ...program, io: { ...program.io, localNode, onClient } },
@@ -137,7 +141,11 @@ export async function commandTree(
     command.description(entry.description).helpGroup(headingOf(entry.name))
     root.addCommand(withAliases(command), { hidden })
   }
-  return root.addCommand(helpCommand(root))
+  const help = helpCommand(root)
+  return root.addCommand(help).configureHelp({
+    formatHelp: (command, helper) =>
+      help.opts().all ? Help.prototype.formatHelp.call(helper, command, helper) : overviewOf(command, helper),
+  })
 }
 
 function helpCommand(root: Command): Command {
@@ -145,6 +153,7 @@ function helpCommand(root: Command): Command {
     .description('show help for a command, such as: ipam help network add')
     .helpGroup(headingOf('help'))
     .argument('[command...]')
+    .option('-a, --all', 'describe every command, and the global options')
     .action((path: readonly string[]) => {
       let command = root
       for (const name of path) {
@@ -159,16 +168,18 @@ function helpCommand(root: Command): Command {
 /** Help text is word-wrapped down to this width; in a narrower terminal, lines break in the middle of words. */
 const HELP_TEXT_CHARS_MIN = 16
 
-/** The command being invoked, or the one `help` was asked about. */
-function invokedEntries({ entries }: Program, args: readonly string[]): CommandEntry[] {
+/** The words of the command being invoked, or of the one `help` was asked about. Its arguments may follow. */
+function invokedPath(args: readonly string[]): string[] {
   const operands: string[] = []
   for (let index = 0; index < args.length; index++) {
     const word = args[index] ?? ''
     if (VALUE_FLAGS.includes(word)) index++
     else if (!word.startsWith('-')) operands.push(word)
   }
-  const [first, second] = operands
-  const name = first === 'help' ? second : first
+  return operands[0] === 'help' ? operands.slice(1) : operands
+}
+
+function entriesNamed({ entries }: Program, name: string | undefined): CommandEntry[] {
   return entries.filter(
     entry => entry.name === name || ALIASES.get(entry.name)?.some(alias => alias === name),
   )
@@ -210,7 +221,7 @@ function configure(command: Command, output: Pick<ProcessIo, 'stdout' | 'stderr'
     if (error.code === 'commander.excessArguments') output.stderr(excessArgumentsHint(command))
     throw error
   })
-  command.configureHelp({ minWidthToWrap: HELP_TEXT_CHARS_MIN, subcommandTerm })
+  command.configureHelp({ ...command.configureHelp(), minWidthToWrap: HELP_TEXT_CHARS_MIN, subcommandTerm })
   command.configureOutput({ writeOut: output.stdout, writeErr: output.stderr })
   // List the shared options last: help shows groups in the order of their first options.
   const isShared = ({ helpGroupHeading }: Option) => Number(helpGroupHeading === SHARED_GROUP)

@@ -1,5 +1,9 @@
 // Walks the whole command tree: the five common verbs, their help and their completion.
 
+import { Help } from 'commander'
+import { OTHER_WORDS } from '../../src/cli/other-words.js'
+import { overviewOf } from '../../src/cli/overview.js'
+import { commandTree } from '../../src/cli/program.js'
 import { ALIASES } from '../../src/cli/aliases.js'
 import { headingOf } from '../../src/cli/help-groups.js'
 import { createProgram, type ProcessIo } from '../../src/cli/index.js'
@@ -56,12 +60,32 @@ t.test('the help has every command in a group', async t => {
     [],
   )
   t.match(
-    (await ipam(['--help'])).out,
+    (await ipam(['help', '--all'])).out,
     /\nAddresses:\n {2}allocate\|add .*\nPlanning:\n {2}network /s,
   )
 })
 
-t.test('show without a noun points a CIDR to the command for networks', async t => {
-  const { code, err } = await ipam(['show', '10.20.1.0/26'])
-  t.match({ code, err }, { code: 2, err: 'use: ipam network show 10.20.1.0/26' })
+t.test('the help fits on one screen, begins with examples, and names every command', async t => {
+  const help = new Help()
+  help.prepareContext({ helpWidth: 80 })
+  const lines = overviewOf(await commandTree({ io, entries }, []), help).split('\n')
+  // The sentence about the manual and the shell's prompt follow.
+  t.ok(lines.length + 2 <= 24, `${lines.length} lines`)
+  t.same(lines.filter(line => line.length > 80), [])
+  const words = lines.join(' ').split(' ')
+  t.same(entries.filter(({ name, hidden }) => !hidden && !words.includes(name)), [])
+  for (const word of ['help', '--help']) t.match((await ipam([word])).out, /^Examples:\n +ipam serve/)
+})
+
+t.test("another product's word is answered with commands that exist", async t => {
+  const paths = [...verbsByNoun].flatMap(([noun, verbs]) =>
+    verbs.flatMap(verb => [verb, ...(ALIASES.get(noun + verb) ?? [])].map(word => noun + word)),
+  )
+  for (const [words, advice] of OTHER_WORDS) {
+    t.same(words.filter(word => paths.includes(word)), [], 'no command is hidden')
+    for (const [, path = ''] of advice.matchAll(/ipam (?:help )?([a-z-]+(?: (?!or )[a-z]+)?)/g))
+      t.ok(paths.includes(path), path)
+  }
+  for (const line of ['prefix add 10.0.0.0/24', 'help prefix', 'subnet --help', 'network next'])
+    t.match(await ipam(line.split(' ')), { code: 2, err: 'ipam network add' }, line)
 })

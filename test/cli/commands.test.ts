@@ -76,7 +76,7 @@ t.test('exit codes distinguish a refusal, a usage error and an unreachable serve
     [['network', 'add', '300.1.1.1/8', ...server], 1, /300\.1\.1\.1\/8.*\(400\)/],
     [['release', '10.9.9.9', ...server], 1, /no live allocation begins at 10\.9\.9\.9/],
     [['allocate', '-n', 'net-1', '-k', 'x', ...server], 2, /whole number/],
-    [['allocate', ...server], 2, /required option/],
+    [['allocate', ...server], 2, /a network or --range is required/],
     [['netwrok', 'list'], 2, /network/],
     [
       ['network', 'list', '--server', `http://127.0.0.1:${closedPort}`],

@@ -14,7 +14,7 @@ import { UsageError } from '../../errors.js'
 import { named } from '../../named-argument.js'
 import { type Column, formatCell, isHumanReadable, show, showList } from '../../output/output.js'
 import { spoolPages } from '../../output/spool.js'
-import { wholeNumber } from '../../parse.js'
+import { prefixLength, wholeNumber } from '../../parse.js'
 import { restOfSite } from './grant-site.js'
 import { levelOption, parseScope, SCOPE_HELP, scopeText } from './scopes.js'
 
@@ -61,7 +61,7 @@ function addCommand(io: ProcessIo): Command {
     .option(
       '--prefix-length-min <n>',
       'shortest prefix length (largest block, run or network) that a user may request',
-      wholeNumber,
+      prefixLength,
     )
     .addOption(
       new Option(

@@ -12,9 +12,10 @@ import { type Column, isHumanReadable, show, showList } from '../../output/outpu
 
 const PATH = '/api/users'
 const IDENTITY_PATH = '/api/v1/users/{name}/identity'
-const ROLES = ['admin', 'manager', 'user', 'member']
+const ROLES = ['admin', 'manager', 'user', 'reader', 'member']
 
-type AddOptions = { email?: string; role?: Api.User['role']; service?: true }
+type RoleName = Api.User['role'] | 'reader'
+type AddOptions = { email?: string; role?: RoleName; service?: true }
 
 const columns: readonly Column<Api.User>[] = [
   { title: 'NAME', value: user => user.username },
@@ -74,12 +75,12 @@ function addCommand(io: ProcessIo): Command {
     .addOption(
       new Option(
         '-r, --role <role>',
-        'role of the user (default: member, who sees only what is granted)',
+        'role of the user (default: member, who sees only what is granted); user and reader are the same read-only role',
       ).choices(ROLES),
     )
   return command.action(async (username: string, options: AddOptions) => {
     const { client, output } = contextOf(command, io)
-    const body = { name: username, role: options.role }
+    const body = { name: username, role: options.role && roleOf(options.role) }
     const answer = options.service
       ? await client.call({ method: 'POST', path: '/api/v1/service-accounts', body })
       : await addPerson(client, username, options, io)
@@ -99,7 +100,12 @@ async function addPerson(
 ): Promise<Api.User> {
   if (email === undefined) throw new UsageError('--email is needed, or else --service')
   const password = await readNewPassword(io, `Password for ${username}`)
-  return client.call({ method: 'POST', path: PATH, body: { username, password, email, role } })
+  return client.call({ method: 'POST', path: PATH, body: { username, password, email, role: roleOf(role) } })
+}
+
+/** The console calls the read-only role Reader. */
+function roleOf(name: RoleName): Api.User['role'] {
+  return name === 'reader' ? 'user' : name
 }
 
 function linkCommand(io: ProcessIo): Command {
@@ -163,7 +169,8 @@ function roleCommand(io: ProcessIo): Command {
     .description("change a user's role")
     .addArgument(nameArgument())
     .addArgument(new Argument('<role>').choices(ROLES))
-  return command.action(async (name: string, role: Api.User['role']) => {
+  return command.action(async (name: string, roleName: RoleName) => {
+    const role = roleOf(roleName)
     const { client, output } = contextOf(command, io)
     await updateUser(client, await findUser(client, name), { role })
     await show(output, { changed: name, role }, () => `${name} is ${role} now.`)

@@ -2,6 +2,8 @@
 import { type Command, Option } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
 import { UsageError } from '../../errors.js'
+import { isHostName } from '../../host-names.js'
+import { named } from '../../named-argument.js'
 import {
   onlyRange,
   rangesMatching,
@@ -14,9 +16,12 @@ import {
   addressSpan,
   type Family,
   gathered,
+  namesNetwork,
+  prefixLength as parsePrefixLength,
   tagFilter,
   wholeNumber,
 } from '../../parse.js'
+import { hasHostBits } from '../../prefix-bits.js'
 
 export type PlaceOptions = {
   readonly network?: readonly string[]
@@ -41,6 +46,9 @@ const RANGE_ADVICE = '--network or --vrf, or a filter such as --site or --vlan'
 
 export function withPlaceOptions(command: Command): Command {
   command
+    .addArgument(
+      named('[address-or-network...]', 'networks', 'an address, as for --ip, or a network, as for --network'),
+    )
     .option(
       '-n, --network <id>',
       'network to allocate from, by id or CIDR; if repeated, the first with free space in each address family',
@@ -59,7 +67,7 @@ export function withPlaceOptions(command: Command): Command {
       'allocate this address (once per address family); with --network, also accepts a run such as 10.0.0.10-20',
       gathered,
     )
-    .option('--prefix-length <n>', 'allocate an aligned block of this prefix length', wholeNumber)
+    .option('--prefix-length <n>', 'allocate an aligned block of this prefix length', parsePrefixLength)
   const heading = 'Instead of --network, use the first matching network with free space:'
   for (const option of [
     ...['tenant', 'site', 'role'].map(
@@ -75,6 +83,40 @@ export function withPlaceOptions(command: Command): Command {
   ])
     command.addOption(option.conflicts(['network', 'ip']).helpGroup(heading))
   return command
+}
+
+/** Adds the arguments to the options that they stand for. @throws UsageError */
+export function withPlaceArguments<Options extends PlaceOptions>(
+  words: readonly string[],
+  options: Options,
+): Options {
+  if (words.length === 0) return options
+  const networks = words.filter(namesNetwork)
+  const ips = words.filter(word => !namesNetwork(word))
+  const name = ips.find(isHostName)
+  if (name !== undefined)
+    throw new UsageError(
+      `${name} is not an address or a network. Give a host name with --hostname, and separate the values of a list with commas`,
+    )
+  const masked = networks.find(hasHostBits)
+  if (masked !== undefined)
+    throw new UsageError(
+      `${masked} is not a network. To allocate this address, leave out the mask: ipam allocate ${masked.split('/')[0]}`,
+    )
+  if (filteredPlaces(options) !== null)
+    throw new UsageError(`${words[0]} cannot be used with a network filter, such as --site`)
+  if (ips.length > 0 && options.range !== undefined)
+    throw new UsageError(`${ips[0]} cannot be used with --range`)
+  // The CIDR may be meant as a block inside --network, and then the next free address would be a surprise.
+  if (networks.length > 0 && options.network !== undefined)
+    throw new UsageError(
+      `${networks[0]} cannot be used with --network; to allocate a block, use --prefix-length or --ip FIRST-LAST`,
+    )
+  return {
+    ...options,
+    ...(networks.length > 0 && { network: networks }),
+    ...(ips.length > 0 && { ip: [...(options.ip ?? []), ...ips] }),
+  }
 }
 
 /** @returns one place, or that for IPv4 and then that for IPv6 @throws UsageError, RefusedError */
@@ -168,7 +210,7 @@ async function placeOf(
   if (ids.length === 1) return { network_id: ids[0], ip: span?.first, end_ip: span?.last }
   if (span === null)
     throw new UsageError(
-      "required option '-n, --network <id>' not specified\n(--range or --ip will do too)",
+      'an address, a network or --range is required, as in: ipam allocate 10.0.0.0/24',
     )
   if (span.last !== undefined) throw new UsageError(`the run ${ip} needs --network`)
   return { ip: span.first, vrf }

@@ -18,7 +18,7 @@ import {
   withExpiryOptions,
   withHostOptions,
 } from '../details.js'
-import { type PlaceOptions, placesOf, withPlaceOptions } from './allocate-places.js'
+import { type PlaceOptions, placesOf, withPlaceArguments, withPlaceOptions } from './allocate-places.js'
 import { addressesOf, fqdnText, untilText, warnOfDuplicateMac } from './allocation.js'
 import { type HolderOptions, take, withHolderOption } from './holder.js'
 
@@ -46,7 +46,8 @@ export function allocateCommand(io: ProcessIo): Command {
     'with --ip: allocate the address even if a DHCP client may still have it; use only if that client is gone',
   )
   warnOfRepeats(withExpiryOptions(withHostOptions(command)), REPEATABLE, io)
-  return withDryRunOption(command).action(async (options: Options) => {
+  return withDryRunOption(command).action(async (words: readonly string[], flags: Options) => {
+    const options = withPlaceArguments(words, flags)
     const { client, output } = contextOf(command, io)
     const bodies = await bodiesOf(client, options, io)
     if (options.dryRun) return showDryRun({ io, output }, () => previewOf(client, bodies))

@@ -2,6 +2,9 @@
 
 import { Command, Option } from 'commander'
 import { type Api, type ApiRequest, type Client, UnreachableError } from '../../../client/index.js'
+import { matchesTagPattern } from '../../../lib/index.js'
+import { isHostName } from '../../host-names.js'
+import { named } from '../../named-argument.js'
 import { contextOf, type ProcessIo, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { type LabelFilter, labelFilterOf, siteOf, withLabelFilter } from '../../label-options.js'
@@ -11,11 +14,11 @@ import {
   readNetworkColumns,
   readNetworkPlaces,
 } from '../../output/network-columns.js'
-import { type Column, showList } from '../../output/output.js'
+import { type Column, isHumanReadable, showList } from '../../output/output.js'
 import { readList } from '../../output/read-list.js'
 import { type Rows, Spool, spoolPages } from '../../output/spool.js'
 import { localTime } from '../../output/times.js'
-import { nonEmpty } from '../../parse.js'
+import { namesNetwork, nonEmpty, tagFilter } from '../../parse.js'
 import { nullIfValueRefused } from '../../refusal-kinds.js'
 import type { ExpiryOptions } from '../details.js'
 
@@ -85,6 +88,7 @@ type ListOptions = LabelFilter & {
   readonly exactHostname?: string
   readonly mac?: string
   readonly tag?: string
+  readonly tags?: string
   readonly status?: string
   readonly conflict?: boolean
   readonly expiresBefore?: string
@@ -92,6 +96,7 @@ type ListOptions = LabelFilter & {
 
 export function listCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('list'))
+    .addArgument(named('[network]', 'networks', 'a network, as for --network, or an address, as for --ip'))
     .option('-n, --network <id>', 'only in this network: its id or its CIDR')
     .option('--vrf <name>', 'only in this VRF')
     .option(
@@ -106,6 +111,7 @@ export function listCommand(io: ProcessIo): Command {
     )
     .option('--mac <address>', 'only allocations with this MAC address, in any notation', nonEmpty)
     .option('--tag <tag>', 'only with this tag')
+    .option('-t, --tags <a,b>', 'only with any of these tags; key=* matches any value', tagFilter)
   withLabelFilter(command)
     .addOption(
       new Option(
@@ -127,12 +133,34 @@ export function listCommand(io: ProcessIo): Command {
       ).conflicts(['ip', 'all']),
     )
     .option('-a, --all', 'include released and expired allocations')
-  return command.action(async (options: ListOptions) => {
+  return command.action(async (word: string | undefined, flags: ListOptions) => {
+    const options = word === undefined ? flags : withArgument(word, flags)
     const { client, output } = contextOf(command, io)
     const answer = await findAllocations(client, options)
     const columns = columnsOf(await readNetworkColumns({ client, output }, answer))
     await showList(output, { answer, rows: answer, columns, emptyText: 'No allocations found.' })
+    const isNetworkNamed = word !== undefined && namesNetwork(word)
+    if (isNetworkNamed && isHumanReadable(output) && (await hasSubnets(client, options)))
+      io.stderr(`The allocations of its subnets are not listed; see ipam network list --parent ${word}\n`)
   })
+}
+
+/** Adds the argument to the option that it stands for. @throws UsageError */
+function withArgument(word: string, options: ListOptions): ListOptions {
+  const name = namesNetwork(word) ? 'network' : 'ip'
+  if (name === 'ip' && isHostName(word))
+    throw new UsageError(
+      `${word} is not a network or an address. To find hosts by name, use --hostname. Other objects have their own lists, such as: ipam network list`,
+    )
+  if (options[name] !== undefined) throw new UsageError(`${word} cannot be used with --${name}`)
+  if (name === 'ip' && (options.conflict || options.expiresBefore))
+    throw new UsageError(`${word} cannot be used with --conflict or --expires-before`)
+  return { ...options, [name]: word }
+}
+
+async function hasSubnets(client: Client, { network = '', vrf }: ListOptions): Promise<boolean> {
+  const query = { parent: await resolveNetworkId(client, network, vrf), limit: 1 }
+  return (await client.call({ method: 'GET', path: '/api/v1/networks', query })).length > 0
 }
 
 async function findAllocations(
@@ -220,10 +248,14 @@ async function onlyInVrf(
   return new Spool<Api.Allocation>().add(inVrf)
 }
 
-function rowFilter({ hostname, tag, status }: ListOptions): (row: Api.Allocation) => boolean {
+function rowFilter({ hostname, tag, tags, status }: ListOptions): (row: Api.Allocation) => boolean {
   const text = hostname?.toLowerCase()
+  const patterns = tags?.split(',')
+  const isListed = (own: string): boolean =>
+    patterns?.some(pattern => matchesTagPattern(own, pattern)) ?? false
   return row =>
     (text === undefined || row.hostname?.toLowerCase().includes(text) === true) &&
     (tag === undefined || row.tags.includes(tag)) &&
+    (tags === undefined || row.tags.some(isListed)) &&
     (status === undefined || row.status === status)
 }

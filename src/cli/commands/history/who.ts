@@ -1,7 +1,6 @@
 // ipam who: who has an address, or had it at a given time.
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
-import { shellWord } from '../../../lib/index.js'
 import { type Context, contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { resolveAddress, TwoAddressesError } from '../../host-names.js'
@@ -12,6 +11,8 @@ import { readNetworks } from '../../output/network-columns.js'
 import { formatCell, formatFields, isHumanReadable, show } from '../../output/output.js'
 import { localTime, time } from '../../output/times.js'
 import { readHostLines } from '../dhcp/dhcp-host.js'
+import { namesNetwork } from '../../parse.js'
+import { showNetwork } from '../networks/network-show.js'
 import { fieldsText } from '../networks/network-text.js'
 
 export function whoCommand(io: ProcessIo): Command {
@@ -20,7 +21,7 @@ export function whoCommand(io: ProcessIo): Command {
       named(
         '<ip>',
         'addresses',
-        'an address such as 10.1.2.3, or a host name to look up its current addresses',
+        'an address such as 10.1.2.3, a host name to look up its current addresses, or the CIDR of a network',
       ),
     )
     .option(
@@ -30,10 +31,11 @@ export function whoCommand(io: ProcessIo): Command {
     )
     .option('--vrf <name>', 'only in this VRF (default: all)')
   return command.action(async (host: string, { at, vrf }: { at?: Date; vrf?: string }) => {
-    if (/^[\da-f.:]+\/\d+$/i.test(host))
-      throw new UsageError(
-        `${host} is a network, not an address; use: ipam network show ${host}${vrf === undefined ? '' : ` --vrf ${shellWord(vrf)}`}`,
-      )
+    // A host may be called net-1, so only a CIDR counts as a network.
+    if (host.includes('/') && namesNetwork(host)) {
+      if (at !== undefined) throw new UsageError(`--at needs an address, and ${host} is a network`)
+      return showNetwork(contextOf(command, io), host, vrf)
+    }
     const { client, output } = contextOf(command, io)
     const found: Found[] = []
     for (const address of await addressesNamed(client, host, vrf))

@@ -1,5 +1,5 @@
 // The options that `ipam network add` and `edit` share, and the fields that they set.
-import type { Command } from 'commander'
+import { type Command, Option } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
 import { textOrNull, wholeNumber } from '../../parse.js'
 import { type DetailOptions, detailsOf, withDetailOptions } from '../details.js'
@@ -10,6 +10,7 @@ export const LABELS = ['tenant', 'site', 'role', 'status'] as const
 export type LabelOptions = { readonly [Label in (typeof LABELS)[number]]?: string }
 export type NetworkOptions = DetailOptions &
   LabelOptions & {
+    readonly name?: string
     readonly holdHours?: number
     readonly gateway?: string
     readonly gatewayName?: string
@@ -20,6 +21,9 @@ export type NetworkOptions = DetailOptions &
 
 export function withNetworkOptions(command: Command): Command {
   return withDetailOptions(command)
+    .addOption(
+      new Option('--name <text>', 'the same as --description, which the console calls Name').conflicts('description'),
+    )
     .option('--gateway <address>', 'gateway: an address, or the word first or last')
     .option('--gateway-name <name>', 'host name of the gateway')
     .option(
@@ -48,8 +52,9 @@ export async function networkFieldsOf(
   options: NetworkOptions,
   findSite: SiteFinder,
 ) {
+  const details = options.name === undefined ? options : { ...options, description: options.name }
   return {
-    ...(await detailsOf(client, 'subnet', options)),
+    ...(await detailsOf(client, 'subnet', details)),
     ...(await vlanFieldsOf(client, options.vlan, async () => options.site || findSite())),
     gateway: textOrNull(options.gateway),
     gateway_name: textOrNull(options.gatewayName),

@@ -2,6 +2,7 @@
 import { Command, Option } from 'commander'
 import type { Api, Client } from '../../../client/index.js'
 import { contextOf, type ProcessIo, withListOptions } from '../../context.js'
+import { prefixBits } from '../../prefix-bits.js'
 import { type Column, isHumanReadable, showList } from '../../output/output.js'
 import { readList } from '../../output/read-list.js'
 import { sortByKey } from '../../output/sorting.js'
@@ -108,22 +109,4 @@ function withDepths(networks: Rows<Row>): Rows<Row> {
     return { ...network, depth: ancestors.length - 1 }
   })
   return new Spool<Row>().add(indented)
-}
-
-/** The family, then the prefix in binary: a network's text starts with that of each network around it. */
-function prefixBits(cidr: string): string {
-  const [address = '', length] = cidr.split('/')
-  const bitsOf = (part: string): string => {
-    if (part.includes('.')) return part.replace(/(\d+)\.?/g, (_, octet) => binary(Number(octet), 8))
-    return part === '' ? '' : binary(Number.parseInt(part, 16), 16)
-  }
-  const [head = '', tail = ''] = address
-    .split('::')
-    .map(half => half.split(':').map(bitsOf).join(''))
-  const bits = head.padEnd(128 - tail.length, '0') + tail
-  return `${address.includes(':') ? 6 : 4} ${bits.slice(0, Number(length))}`
-}
-
-function binary(value: number, digits: number): string {
-  return value.toString(2).padStart(digits, '0')
 }

@@ -6,7 +6,7 @@ import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { CommandError, exitCodes, UsageError } from '../../errors.js'
 import { readNetwork, resolveNetworkId } from '../../names.js'
 import { show } from '../../output/output.js'
-import { wholeNumber } from '../../parse.js'
+import { prefixLength } from '../../parse.js'
 import { confirmAndDelete, explainDeletionRefusal, FORCE_HELP } from './deletion.js'
 import { withNetworkArgument } from './network-argument.js'
 import { askWhatFollows, withCarryOption } from './network-carry.js'
@@ -113,15 +113,15 @@ function splitCommand(io: ProcessIo): Command {
   const command = newCommand(
     'split',
     'split a network into equal subnets, preserving its allocations',
-  ).argument('<prefix-length>', 'prefix length of each subnet', wholeNumber)
-  return command.action(async (name: string, prefixLength: number) => {
+  ).argument('<prefix-length>', 'prefix length of each subnet', prefixLength)
+  return command.action(async (name: string, length: number) => {
     const { client, output, params, agreeOn } = await begin(command, io, name)
     const path = '/api/v1/networks/{id}/split'
     const request = await agreeOn({
       method: 'POST',
       path,
       params,
-      body: { prefix_length: prefixLength },
+      body: { prefix_length: length },
     } as const)
     if (request === null) return
     const answer = await client.call(request)

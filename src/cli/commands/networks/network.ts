@@ -1,4 +1,4 @@
-// ipam network: add, list, show, stats, edit, copy, delete. `reshapeCommands` adds resize, split, merge and move.
+// ipam network: add, list, show, stats, free, edit, copy, delete. `reshapeCommands` adds resize, split, merge and move.
 
 import { Command } from 'commander'
 import type { Api, Client } from '../../../client/index.js'
@@ -7,7 +7,7 @@ import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { siteOf } from '../../label-options.js'
 import { readNetwork, resolveNetworkId } from '../../names.js'
 import { readNetworkAround } from '../../network-around.js'
-import { isHumanReadable, show } from '../../output/output.js'
+import { show } from '../../output/output.js'
 import { type HolderOptions, take, withHolderOption } from '../addresses/holder.js'
 import { requireChange } from '../details.js'
 import { NETWORKS_PATH, withNetworkArgument } from './network-argument.js'
@@ -21,7 +21,8 @@ import {
 import { listCommand } from './network-list.js'
 import { type ParentOptions, parentFieldsOf, withParentOptions } from './network-parents.js'
 import { reshapeCommands } from './network-reshape.js'
-import { describeFields, previewOf } from './network-text.js'
+import { freeCommand, showCommand, statsCommand } from './network-show.js'
+import { previewOf } from './network-text.js'
 
 export function networkCommand(io: ProcessIo): Command {
   const network = new Command('network')
@@ -29,6 +30,7 @@ export function networkCommand(io: ProcessIo): Command {
   network.addCommand(listCommand(io))
   network.addCommand(showCommand(io))
   network.addCommand(statsCommand(io))
+  network.addCommand(freeCommand(io))
   network.addCommand(editCommand(io))
   network.addCommand(copyCommand(io))
   for (const command of reshapeCommands(io)) network.addCommand(command)
@@ -71,37 +73,6 @@ async function siteOfNew(client: Client, place: Api.NewNetwork): Promise<string 
   const parent =
     around ?? (parentId === undefined ? undefined : await readNetwork(client, parentId))
   return parent === undefined ? place.network_filter?.site : siteOf(parent)
-}
-
-function showCommand(io: ProcessIo): Command {
-  const command = withNetworkArgument(withClientOptions(new Command('show'))).description(
-    'show one network',
-  )
-  return command.action(async (name: string, { vrf }: { vrf?: string }) => {
-    const { client, output } = contextOf(command, io)
-    const id = await resolveNetworkId(client, name, vrf)
-    const network = await readNetwork(client, id)
-    const fullness = isHumanReadable(output) ? (await readStats(client, id)).fullness : undefined
-    await show(output, network, () => describeFields({ ...network, fullness }))
-  })
-}
-
-function statsCommand(io: ProcessIo): Command {
-  const command = withNetworkArgument(withClientOptions(new Command('stats'))).description(
-    "show a network's utilisation",
-  )
-  return command.action(async (name: string, { vrf }: { vrf?: string }) => {
-    const { client, output } = contextOf(command, io)
-    await show(
-      output,
-      await readStats(client, await resolveNetworkId(client, name, vrf)),
-      describeFields,
-    )
-  })
-}
-
-function readStats(client: Client, id: string): Promise<Api.NetworkStats> {
-  return client.call({ method: 'GET', path: `${NETWORKS_PATH}/{id}/stats`, params: { id } })
 }
 
 function editCommand(io: ProcessIo): Command {
