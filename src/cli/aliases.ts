@@ -1,4 +1,5 @@
 // Lets add, list, show, edit and delete work wherever a noun has that action under another verb, and --tag for --tags.
+import type { EventEmitter } from 'node:events'
 import { type Command, Option } from 'commander'
 
 type Verb = 'add' | 'list' | 'show' | 'edit' | 'delete'
@@ -40,7 +41,9 @@ function acceptSingularTag(command: Command): void {
   const has = (flag: string): boolean => command.options.some(({ long }) => long === flag)
   if (!SINGULAR_TAG_COMMANDS.includes(command.name()) || !has('--tags') || has('--tag')) return
   command.addOption(new Option('--tag <tag>').hideHelp())
-  command.on('option:tag', (value: string) => command.emit('option:tags', value))
+  // Commander's types omit that a command is an EventEmitter.
+  const emitter = command as Command & EventEmitter
+  command.on('option:tag', (value: string) => emitter.emit('option:tags', value))
 }
 
 export function spellingsOf(command: Command): string[] {

@@ -111,7 +111,7 @@ export const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'seen',
-    description: 'review scan results: unknown devices, silent addresses and MAC mismatches',
+    description: 'review discovery results: unknown devices, silent addresses and MAC mismatches',
     load: async io => (await import('./commands/sightings/seen.js')).seenCommand(io),
   },
   {

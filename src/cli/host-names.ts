@@ -8,9 +8,9 @@ const PAGE_ROWS = 1000
 const CANDIDATES_SHOWN_MAX = 20
 
 const NOUNS = {
-  used: 'live allocation',
+  used: 'active allocation',
   reserved: 'reservation',
-  'used,reserved': 'live allocation or reservation',
+  'used,reserved': 'active allocation or reservation',
 } as const
 
 export type HostFilter = {

@@ -112,7 +112,7 @@ export async function resolveAllocationId(
   })
   const [allocation, ...others] = found
   if (allocation === undefined)
-    throw new RefusedError(404, `no live allocation begins at ${text}; see ipam list`)
+    throw new RefusedError(404, `no active allocation begins at ${text}; see ipam list`)
   if (others.length > 0) throw new RefusedError(409, await ambiguousMessage(client, text, found))
   if (!matchesSpec(allocation, { ip, end, length }))
     throw new RefusedError(409, partialMatchMessage(text, allocation, verb))
@@ -294,5 +294,5 @@ async function ambiguousMessage(
       return `${id}${hostname ? ` (${hostname})` : ''} in ${cidr} of VRF ${vrf}`
     }),
   )
-  return `${text} is live in several VRFs: ${matches.join(', ')}; give the id or --vrf`
+  return `${text} is allocated in several VRFs: ${matches.join(', ')}; give the id or --vrf`
 }

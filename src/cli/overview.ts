@@ -9,8 +9,7 @@ const EXAMPLES = `Examples:
   ipam list 10.0.0.0/24               list the allocations of a network
   ipam undo 42                        revert revision 42 of "ipam history"`
 
-const FURTHER_HELP =
-  'Describe every command: ipam help --all. Show its options: ipam help COMMAND'
+const FURTHER_HELP = 'Describe every command: ipam help --all. Show its options: ipam help COMMAND'
 
 export function overviewOf(root: Command, help: Help): string {
   const groups = Map.groupBy(help.visibleCommands(root), command => command.helpGroup())

@@ -26,8 +26,8 @@ import {
 import { headingOf, inHelpOrder } from './help-groups.js'
 import { warnOfIgnoredOptions } from './ignored-options.js'
 import { refuseOtherWords } from './other-words.js'
-import { overviewOf } from './overview.js'
 import { paintFor } from './output/terminal.js'
+import { overviewOf } from './overview.js'
 import { isUnknownRequest } from './refusal-kinds.js'
 
 const MANUAL_HELP =
@@ -144,7 +144,9 @@ export async function commandTree(
   const help = helpCommand(root)
   return root.addCommand(help).configureHelp({
     formatHelp: (command, helper) =>
-      help.opts().all ? Help.prototype.formatHelp.call(helper, command, helper) : overviewOf(command, helper),
+      help.opts().all
+        ? Help.prototype.formatHelp.call(helper, command, helper)
+        : overviewOf(command, helper),
   })
 }
 
@@ -221,7 +223,11 @@ function configure(command: Command, output: Pick<ProcessIo, 'stdout' | 'stderr'
     if (error.code === 'commander.excessArguments') output.stderr(excessArgumentsHint(command))
     throw error
   })
-  command.configureHelp({ ...command.configureHelp(), minWidthToWrap: HELP_TEXT_CHARS_MIN, subcommandTerm })
+  command.configureHelp({
+    ...command.configureHelp(),
+    minWidthToWrap: HELP_TEXT_CHARS_MIN,
+    subcommandTerm,
+  })
   command.configureOutput({ writeOut: output.stdout, writeErr: output.stderr })
   // List the shared options last: help shows groups in the order of their first options.
   const isShared = ({ helpGroupHeading }: Option) => Number(helpGroupHeading === SHARED_GROUP)

@@ -1,13 +1,13 @@
 // Walks the whole command tree: the five common verbs, their help and their completion.
 
 import { Help } from 'commander'
-import { OTHER_WORDS } from '../../src/cli/other-words.js'
-import { overviewOf } from '../../src/cli/overview.js'
-import { commandTree } from '../../src/cli/program.js'
 import { ALIASES } from '../../src/cli/aliases.js'
 import { headingOf } from '../../src/cli/help-groups.js'
 import { createProgram, type ProcessIo } from '../../src/cli/index.js'
 import { localClusterCommands, localCommands } from '../../src/cli/local/index.js'
+import { OTHER_WORDS } from '../../src/cli/other-words.js'
+import { overviewOf } from '../../src/cli/overview.js'
+import { commandTree } from '../../src/cli/program.js'
 import { ipam } from '../support/command-line.js'
 import { t } from '../support/tap.js'
 
@@ -71,10 +71,17 @@ t.test('the help fits on one screen, begins with examples, and names every comma
   const lines = overviewOf(await commandTree({ io, entries }, []), help).split('\n')
   // The sentence about the manual and the shell's prompt follow.
   t.ok(lines.length + 2 <= 24, `${lines.length} lines`)
-  t.same(lines.filter(line => line.length > 80), [])
+  t.same(
+    lines.filter(line => line.length > 80),
+    [],
+  )
   const words = lines.join(' ').split(' ')
-  t.same(entries.filter(({ name, hidden }) => !hidden && !words.includes(name)), [])
-  for (const word of ['help', '--help']) t.match((await ipam([word])).out, /^Examples:\n +ipam serve/)
+  t.same(
+    entries.filter(({ name, hidden }) => !hidden && !words.includes(name)),
+    [],
+  )
+  for (const word of ['help', '--help'])
+    t.match((await ipam([word])).out, /^Examples:\n +ipam serve/)
 })
 
 t.test("another product's word is answered with commands that exist", async t => {
@@ -82,7 +89,11 @@ t.test("another product's word is answered with commands that exist", async t =>
     verbs.flatMap(verb => [verb, ...(ALIASES.get(noun + verb) ?? [])].map(word => noun + word)),
   )
   for (const [words, advice] of OTHER_WORDS) {
-    t.same(words.filter(word => paths.includes(word)), [], 'no command is hidden')
+    t.same(
+      words.filter(word => paths.includes(word)),
+      [],
+      'no command is hidden',
+    )
     for (const [, path = ''] of advice.matchAll(/ipam (?:help )?([a-z-]+(?: (?!or )[a-z]+)?)/g))
       t.ok(paths.includes(path), path)
   }

@@ -74,7 +74,7 @@ t.test('exit codes distinguish a refusal, a usage error and an unreachable serve
   const table: readonly [readonly string[], number, RegExp][] = [
     [['network', 'show', 'net-9', ...server], 1, /net-9.*\(404\)/],
     [['network', 'add', '300.1.1.1/8', ...server], 1, /300\.1\.1\.1\/8.*\(400\)/],
-    [['release', '10.9.9.9', ...server], 1, /no live allocation begins at 10\.9\.9\.9/],
+    [['release', '10.9.9.9', ...server], 1, /no active allocation begins at 10\.9\.9\.9/],
     [['allocate', '-n', 'net-1', '-k', 'x', ...server], 2, /whole number/],
     [['allocate', ...server], 2, /a network or --range is required/],
     [['netwrok', 'list'], 2, /network/],
@@ -156,7 +156,7 @@ t.test('members are added, replaced and removed, with progress messages', async 
   }, 100)
   t.match(await cli('remove', '1', '--force'), { code: 0, out: /Node 1 is removed/ })
   t.match(await cli('add', 'two', 'n2:1'), { code: 2, err: /whole number/ })
-  t.match(await cli('transfer', '1'), { code: 0, out: 'Leadership is handed over.\n' })
+  t.match(await cli('transfer', '1'), { code: 0, out: 'Leadership was transferred.\n' })
 })
 
 t.test('cluster status and version', async t => {

@@ -55,7 +55,7 @@ exec '${process.execPath}' '${ipamProgram()}' "$@"
   t.equal(backupNames().length, 3)
   t.notOk(backupNames().includes('ipam-2020-01-01T020000Z.backup'), 'the oldest was deleted')
   const firstBackup = join(backups, backupNames().at(-1) ?? '')
-  t.match(await runIpam('check', firstBackup), { code: 0, text: /state: sound/ })
+  t.match(await runIpam('check', firstBackup), { code: 0, text: /state: OK/ })
 
   const [tenDaysAgo, fortyDaysAgo] = [10, 40].map(days => {
     const day = new Date(Date.now() - days * DAY_MS).toISOString().slice(0, 10)

@@ -43,7 +43,7 @@ t.test('a backup taken under load can be checked and restored', async t => {
     reports.flatMap(report => report.allocations).length > 0,
     'clients kept writing during the backup',
   )
-  t.match(await runIpam('check', file), { code: 0, text: /every byte verified[\s\S]*state: sound/ })
+  t.match(await runIpam('check', file), { code: 0, text: /every byte verified[\s\S]*state: OK/ })
 
   const bytes = readFileSync(file)
   const flipped = `${file}.flipped`

@@ -106,7 +106,7 @@ t.test('ipam check reports what it verified, and locates a flipped bit', async t
   const undamaged = check(directory)
   t.equal(undamaged.code, 0, undamaged.text)
   t.match(undamaged.text, /identity, log and state belong together/)
-  t.match(undamaged.text, /log: sound, entries 1 to \d+, term \d+, chain head [0-9a-f]{8}/)
+  t.match(undamaged.text, /log: OK, entries 1 to \d+, term \d+, chain head [0-9a-f]{8}/)
   t.match(
     undamaged.text,
     /verified: \d+ changes in the chain, 1 VRFs, 1 networks, 60 allocations, 40 live/,

@@ -64,7 +64,7 @@ t.test('everyday commands from the manual work', async t => {
   const check = `ipam check --data-dir ${dataDirectoryOf(daemon)}`
   t.match(await ipam(check), { exitCode: 1, errors: /in use by another process/ }, check)
   t.equal(await daemon.end('SIGTERM'), 0)
-  t.match(await ipam(check), { exitCode: 0, printed: /log: sound[\s\S]*state: sound/ }, check)
+  t.match(await ipam(check), { exitCode: 0, printed: /log: OK[\s\S]*state: OK/ }, check)
 })
 
 /** Pipes `ipam watch` into `head`, which exits after two lines. The next change must then end the watch silently. */

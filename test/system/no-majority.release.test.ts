@@ -51,5 +51,5 @@ for (const core of ['required', 'open'])
     const file = join(directory, 'alone.backup')
     const command = ['backup', file, '--level', 'none', '--server', survivor.url, '--token', token]
     t.match(await runIpam(...command), { code: 0, text: /verified/ })
-    t.match(await runIpam('check', file), { code: 0, text: /state: sound/ })
+    t.match(await runIpam('check', file), { code: 0, text: /state: OK/ })
   })

@@ -45,8 +45,9 @@ async function restore(): Promise<string> {
 t.test('a scope is unsure, with an alert though effects are off, until it is resumed', async t => {
   t.equal(await unsure(), 0)
   const said = await restore()
-  t.match(said, /1 scope is unsure for one lease time.*ipam dhcp resume/)
-  const named = /10\.0\.0\.0\/8 is unsure until (\S+), as its rule plotter/.exec(said)?.[1] ?? ''
+  t.match(said, /1 scope is in a safety period for one lease time.*ipam dhcp resume/)
+  const named =
+    /10\.0\.0\.0\/8 is in a safety period until (\S+), as its rule plotter/.exec(said)?.[1] ?? ''
   const scope = (await call(url, `/api/v1/networks/${network_id}/dhcp`)).body as {
     unsure_until: string
   }

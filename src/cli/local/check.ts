@@ -69,8 +69,8 @@ function describeState(state: DirectoryReport['state']): string[] {
   return [
     ...state.findings.map(({ area, message }) => `state: ${area}: ${message}`),
     ...state.notes.map(note => `state: note: ${note}`),
-    `state: ${state.ok ? 'sound' : 'DAMAGED'} at applied index ${state.appliedIndex ?? 'unknown'}`,
-    `verified: ${changes} changes in the chain, ${vrfs} VRFs, ${networks} networks, ${allocations} allocations, ${liveClaims} live claims without overlap, ${numberPools} number pools, ${numbers} numbers`,
+    `state: ${state.ok ? 'OK' : 'DAMAGED'} at applied index ${state.appliedIndex ?? 'unknown'}`,
+    `verified: ${changes} changes in the chain, ${vrfs} VRFs, ${networks} networks, ${allocations} allocations, ${liveClaims} active allocations without overlap, ${numberPools} number pools, ${numbers} numbers`,
     `state hash: ${state.stateHash ?? 'unknown'}`,
   ]
 }
@@ -82,7 +82,7 @@ function describeLog(log: DirectoryReport['log']): string {
     case 'damaged':
       return `log: DAMAGED: ${log.damage.message}`
     case 'sound':
-      return `log: sound, entries ${log.firstIndex} to ${log.lastIndex}, term ${log.hardState.term}, chain head ${log.chainHead}`
+      return `log: OK, entries ${log.firstIndex} to ${log.lastIndex}, term ${log.hardState.term}, chain head ${log.chainHead}`
   }
 }
 

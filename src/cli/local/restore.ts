@@ -121,12 +121,12 @@ async function describe(
   const clusterIdVariable = header.clusterId === 1 ? '' : `IPAM_CLUSTER_ID=${header.clusterId} `
   const configFlag = configFile === undefined ? '' : ` --config ${configFile}`
   return [
-    `restored: ${networks} networks, ${allocations} allocations, ${liveClaims} of them live; every byte and every rule verified`,
+    `restored: ${networks} networks, ${allocations} allocations, ${liveClaims} of them active; every byte and every rule verified`,
     `backup:   index ${header.index} of cluster ${header.clusterUuid}, taken ${new Date(header.timeMs).toISOString()}`,
     `cluster:  ${clusterUuid}, a new one; node ${nodeId} is its only member, and its log begins at ${index}`,
     `allocate: ${allocationNote(!isUnconfirmed, SINCE)}`,
     `access:   ${accessNote(SINCE)}`,
-    'effects:  off. No lease ends and no history is pruned until you say: ipam effects on',
+    'jobs:     background jobs are off, so no lease expires and no history is pruned. To start them: ipam effects on',
     ...(unsureScopeCount === 0 ? [] : [`dhcp:     ${unsureNote(unsureScopeCount)}`]),
     ...longRuleNotes(longRules, Date.now()).map(note => `          ${note}`),
     ...report.notes.map(note => `note:     ${note}`),

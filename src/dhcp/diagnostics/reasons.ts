@@ -67,7 +67,7 @@ const table = {
   },
   'full-without-effects': {
     sentence:
-      "The scope's ranges are full, and effects are off, as after a restore. No lease ends until ipam effects on; ipam clock count then ends those that ran out in an outage.",
+      "The scope's ranges are full, and background jobs are off, as after a restore. No lease ends until ipam effects on; ipam clock count then ends those that ran out in an outage.",
     drop: 'no-address',
   },
   'all-in-use': {

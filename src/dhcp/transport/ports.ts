@@ -146,7 +146,7 @@ export class Ports {
       if (this.#problems.get(interfaceName) !== firstSentenceOf(reason))
         this.log.warn(
           { interface: interfaceName, reason },
-          'an interface of dhcp.interfaces is not served until this is mended',
+          'an interface of dhcp.interfaces is not served until this is fixed',
         )
     this.#problems = new Map(
       problems.map(({ interfaceName, reason }) => [interfaceName, firstSentenceOf(reason)]),

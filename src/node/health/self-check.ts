@@ -24,7 +24,7 @@ export function startSelfCheck(
     isDamaged = !ok
     if (ok) {
       await directory.recordStateSound().catch(fail)
-      log.info({}, 'the state that an earlier version left is sound')
+      log.info({}, 'the state that an earlier version left has passed its check')
       return
     }
     log.error(

@@ -180,7 +180,7 @@ function noLeader(examination: Examination, hasMajority: boolean): Attention {
     'no-leader',
     hasMajority
       ? 'No leader answers, so nothing can be changed. An election takes seconds; if this lasts, read the logs of the nodes.'
-      : 'This node reaches no majority of the voters, so nothing can be changed through it. Start the others or mend the network. If several have moved, list all members with their new addresses under `nodes` in every cluster.yaml, and restart them. If they are lost for good: ipam cluster recover',
+      : 'This node reaches no majority of the voters, so nothing can be changed through it. Start the others or restore network connectivity. If several have moved, list all members with their new addresses under `nodes` in every cluster.yaml, and restart them. If they are permanently lost: ipam cluster recover',
   )
 }
 

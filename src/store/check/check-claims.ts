@@ -69,7 +69,10 @@ function checkOverlapsIncludingHolds(db: Database, findings: Findings): void {
      WHERE first <= before`,
   )
   for (const { id, network_id } of overlaps.iterate()) {
-    findings.add('overlap', `Allocation ${id} overlaps another claim of network ${network_id}.`)
+    findings.add(
+      'overlap',
+      `Allocation ${id} overlaps another allocation of network ${network_id}.`,
+    )
   }
 }
 

@@ -36,7 +36,7 @@ export function checkRanges(db: Database, findings: Findings): void {
   for (const id of overlapping) findings.add('overlap', `Range ${id} overlaps another range.`)
   // An opened run shares its id with its range, but has ended without a hold.
   for (const id of idsOf('SELECT id FROM ranges WHERE id IN (SELECT id FROM claims)'))
-    findings.add('counters', `Range ${id} has the id of an allocation that is live or on hold.`)
+    findings.add('counters', `Range ${id} has the id of an allocation that is active or on hold.`)
 }
 
 function misplacementOf(range: Range, network: Network, networks: NetworkIndex): string | null {

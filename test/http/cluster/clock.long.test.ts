@@ -47,7 +47,7 @@ t.test('leases that expired in a standstill are reported, and released by "count
     })
     gateway.apply({ type: 'effects.switch', on: false })
     t.match((await harness.call('GET', CLOCK_PATH)).json, { waiting: 1, released_at: null })
-    t.match(await clockCommand('status'), { out: /released once effects are on/ })
+    t.match(await clockCommand('status'), { out: /released once the background jobs are on/ })
     gateway.apply({ type: 'effects.switch', on: true })
     t.match(await harness.call('POST', CLOCK_PATH, { standstill: 'count' }), {
       status: 200,

@@ -252,7 +252,7 @@ t.test('the command line makes rules, explains them, and moves them by an export
     [
       'dhcp set net-2 --range 10.0.1.100-199 --shares-wire-with net-1',
       0,
-      /on its wire: +10.0.0.0\/24/,
+      /same segment: +10.0.0.0\/24/,
     ],
     ['dhcp rule add net-1 rest --no-known --deny', 0, /rule 1 of 1.*not known.*no answer/s],
     ['dhcp rule add net-1 rest', 1, /already/],

@@ -41,7 +41,7 @@ async function olderNode(t: Test) {
 t.test('a sound state is checked once', async t => {
   const { daemon, data, start, attention } = await olderNode(t)
   await start()
-  await until('it is checked', () => logOf(daemon).includes('is sound'))
+  await until('it is checked', () => logOf(daemon).includes('has passed its check'))
   t.notOk((await attention()).includes('damaged'))
   t.match(readFileSync(join(data, 'identity.json'), 'utf8'), '"isStateSound": true')
 })

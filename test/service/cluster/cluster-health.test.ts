@@ -94,8 +94,16 @@ t.test('each trouble is named once, with its node and its cure', async t => {
     [withEnd({}), /^certificate 2 The CA of node 2 \(ca\.pem\) ended 3 d ago.*on every node/],
     [withEnd({ kind: 'provider-ca' }), /^certificate 2 .*restart the node/],
     [{ ...withEnd({}), ...alone }, /^no-leader .*refuse each other/, ...missingAndEnded],
-    [{ ...withEnd({ isForPeers: false }), ...alone }, /mend the network/, ...missingAndEnded],
-    [{ ...withEnd({ endMs: NOW_MS + DAY_MS }), ...alone }, /mend the network/, ...missingAndEnded],
+    [
+      { ...withEnd({ isForPeers: false }), ...alone },
+      /restore network connectivity/,
+      ...missingAndEnded,
+    ],
+    [
+      { ...withEnd({ endMs: NOW_MS + DAY_MS }), ...alone },
+      /restore network connectivity/,
+      ...missingAndEnded,
+    ],
     [
       withFacts({ dnsWaiting: [['10.0.0.9:53', 'EADDRNOTAVAIL']] }),
       /^dns-address 2 .*10.0.0.9:53.*ipv4.ip_nonlocal_bind/,

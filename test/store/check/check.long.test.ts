@@ -193,7 +193,7 @@ const damages: readonly Damage[] = [
     sql: `UPDATE claims SET first = x'0000000000000000000000000a000101',
           last = x'0000000000000000000000000a000101' WHERE id = 6`,
     area: 'overlap',
-    message: /^Allocation (3|6) overlaps another claim of network 2/,
+    message: /^Allocation (3|6) overlaps another allocation of network 2/,
   },
   {
     sql: `UPDATE claims SET first = x'0000000000000000000000000a000100',

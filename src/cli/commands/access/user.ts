@@ -100,7 +100,11 @@ async function addPerson(
 ): Promise<Api.User> {
   if (email === undefined) throw new UsageError('--email is needed, or else --service')
   const password = await readNewPassword(io, `Password for ${username}`)
-  return client.call({ method: 'POST', path: PATH, body: { username, password, email, role: roleOf(role) } })
+  return client.call({
+    method: 'POST',
+    path: PATH,
+    body: { username, password, email, role: roleOf(role) },
+  })
 }
 
 /** The console calls the read-only role Reader. */

@@ -47,7 +47,11 @@ const RANGE_ADVICE = '--network or --vrf, or a filter such as --site or --vlan'
 export function withPlaceOptions(command: Command): Command {
   command
     .addArgument(
-      named('[address-or-network...]', 'networks', 'an address, as for --ip, or a network, as for --network'),
+      named(
+        '[address-or-network...]',
+        'networks',
+        'an address, as for --ip, or a network, as for --network',
+      ),
     )
     .option(
       '-n, --network <id>',
@@ -67,7 +71,11 @@ export function withPlaceOptions(command: Command): Command {
       'allocate this address (once per address family); with --network, also accepts a run such as 10.0.0.10-20',
       gathered,
     )
-    .option('--prefix-length <n>', 'allocate an aligned block of this prefix length', parsePrefixLength)
+    .option(
+      '--prefix-length <n>',
+      'allocate an aligned block of this prefix length',
+      parsePrefixLength,
+    )
   const heading = 'Instead of --network, use the first matching network with free space:'
   for (const option of [
     ...['tenant', 'site', 'role'].map(

@@ -18,7 +18,12 @@ import {
   withExpiryOptions,
   withHostOptions,
 } from '../details.js'
-import { type PlaceOptions, placesOf, withPlaceArguments, withPlaceOptions } from './allocate-places.js'
+import {
+  type PlaceOptions,
+  placesOf,
+  withPlaceArguments,
+  withPlaceOptions,
+} from './allocate-places.js'
 import { addressesOf, fqdnText, untilText, warnOfDuplicateMac } from './allocation.js'
 import { type HolderOptions, take, withHolderOption } from './holder.js'
 

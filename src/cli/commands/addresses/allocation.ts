@@ -3,11 +3,11 @@
 import { Command, Option } from 'commander'
 import { type Api, type ApiRequest, type Client, UnreachableError } from '../../../client/index.js'
 import { matchesTagPattern } from '../../../lib/index.js'
-import { isHostName } from '../../host-names.js'
-import { named } from '../../named-argument.js'
 import { contextOf, type ProcessIo, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
+import { isHostName } from '../../host-names.js'
 import { type LabelFilter, labelFilterOf, siteOf, withLabelFilter } from '../../label-options.js'
+import { named } from '../../named-argument.js'
 import { readNetwork, resolveNetworkId } from '../../names.js'
 import {
   type NetworkColumns,
@@ -96,7 +96,9 @@ type ListOptions = LabelFilter & {
 
 export function listCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('list'))
-    .addArgument(named('[network]', 'networks', 'a network, as for --network, or an address, as for --ip'))
+    .addArgument(
+      named('[network]', 'networks', 'a network, as for --network, or an address, as for --ip'),
+    )
     .option('-n, --network <id>', 'only in this network: its id or its CIDR')
     .option('--vrf <name>', 'only in this VRF')
     .option(
@@ -141,7 +143,9 @@ export function listCommand(io: ProcessIo): Command {
     await showList(output, { answer, rows: answer, columns, emptyText: 'No allocations found.' })
     const isNetworkNamed = word !== undefined && namesNetwork(word)
     if (isNetworkNamed && isHumanReadable(output) && (await hasSubnets(client, options)))
-      io.stderr(`The allocations of its subnets are not listed; see ipam network list --parent ${word}\n`)
+      io.stderr(
+        `The allocations of its subnets are not listed; see ipam network list --parent ${word}\n`,
+      )
   })
 }
 

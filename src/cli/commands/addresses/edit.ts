@@ -206,7 +206,8 @@ export function renewCommand(io: ProcessIo): Command {
             params: { id },
             body: { ttl_hours: (await ttlHoursOf(client, options)) ?? null },
           })
-      const end = answer.expires_at === null ? 'for good' : `until ${localTime(answer.expires_at)}`
+      const end =
+        answer.expires_at === null ? 'permanently' : `until ${localTime(answer.expires_at)}`
       await show(output, answer, () => `${addressesOf(answer)} renewed ${end}.`)
     },
   )

@@ -64,7 +64,7 @@ export function releaseCommand(io: ProcessIo): Command {
     const asking = { client, output, io }
     if (holder !== undefined) return letGo(asking, { ...options, holder, ip: name })
     if (name === undefined)
-      throw new UsageError("missing required argument 'id-or-ip'\n(--holder will do too)")
+      throw new UsageError("missing required argument 'id-or-ip'\n(or give --holder)")
     if (pool !== undefined) throw new UsageError('--pool needs --holder')
     const skipsQuestions = revision !== undefined || options.yes
     const choice = skipsQuestions ? { both: false, ...options } : options

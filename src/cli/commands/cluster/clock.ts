@@ -61,6 +61,6 @@ function describeDowntime({ standstill_seconds, waiting, released_at }: Api.Cloc
   const downtimeText = `All nodes were off for ${roughDuration(standstill_seconds * 1000)}`
   if (waiting === 0) return `${downtimeText}; no lease or reservation ended meanwhile.`
   // Nothing expires while effects (the leader's jobs) are switched off, as they are after a restore.
-  const when = released_at === null ? 'once effects are on' : `at ${released_at}`
+  const when = released_at === null ? 'once the background jobs are on' : `at ${released_at}`
   return `${downtimeText}. ${leases} expired meanwhile and will be released ${when} (to release now: ipam clock count; to keep: ipam clock keep).`
 }

@@ -5,12 +5,16 @@ import type { Api } from '../../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { show } from '../../output/output.js'
 
-const OFF = 'Effects are off: no lease ends, and no history is pruned, until: ipam effects on'
+const OFF =
+  'Background jobs are off: no lease expires, and no history is pruned. To start them: ipam effects on'
 const WAITING = 'Automatic allocation waits until: ipam cluster confirm-data'
 
 export function effectsCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('effects')).addArgument(
-    new Argument('[state]', 'omit to show whether effects are on').choices(['on', 'off']),
+    new Argument('[state]', 'omit to show whether the background jobs are on').choices([
+      'on',
+      'off',
+    ]),
   )
   return command.action(async (state: 'on' | 'off' | undefined) => {
     const { client, output } = contextOf(command, io)
@@ -40,7 +44,7 @@ ${OFF}`,
 }
 
 function describe({ enabled, data_confirmed: isConfirmed }: Api.Effects): string {
-  const state = enabled ? 'Effects are on: leases end, and history is pruned.' : OFF
+  const state = enabled ? 'Background jobs are on: leases expire, and history is pruned.' : OFF
   // A node of an earlier release does not send the field.
   return isConfirmed === false
     ? `${state}

@@ -197,7 +197,7 @@ function transferTo(id: number | undefined): Change {
       body,
       requestTimeoutSeconds: TRANSFER_TIMEOUT_SECONDS,
     },
-    doneMessage: () => 'Leadership is handed over.',
+    doneMessage: () => 'Leadership was transferred.',
     removedNodeId: null,
     // The status does not record a transfer, so the request is repeated until a response confirms it.
     isAccepted: () => false,

@@ -119,7 +119,7 @@ function summaryOf(answer: Api.DhcpExplanation): string {
       `${answer.boot_file} (${sourceText(answer.boot_file_source, answer.boot_file_rule)})`,
   }).filter(([, value]) => value)
   const lines = [
-    answer.after_take_over && `This holds after the take-over: ipam dhcp set ${cidr} --take-over`,
+    answer.after_take_over && `This applies after the cutover: ipam dhcp set ${cidr} --take-over`,
     !answer.enabled && `The scope is switched off. This holds after: ipam dhcp enable ${cidr}`,
     notServed && `The scope is not served. ${notServed}`,
     `${mac}${hostname ? ` (${formatCell(hostname)})` : ''} would get ${ip ?? 'no answer'} in ${cidr}.`,

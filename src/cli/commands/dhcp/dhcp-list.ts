@@ -44,7 +44,7 @@ function stateOf({
   const words = [
     enabled === false ? 'off' : !served && 'not served',
     enabled !== false && fill !== 'ok' && fill.replace('-', ' '),
-    until && 'unsure',
+    until && 'safety period',
     outside > 0 && `${outside} outside the ranges`,
   ]
   return words.filter(Boolean).join(', ') || 'ok'

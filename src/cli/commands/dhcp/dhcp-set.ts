@@ -99,7 +99,7 @@ async function setAll(run: Run): Promise<void> {
       ({ network_id: id, cidr }) => ({ id, cidr }),
     )
   const cidrs = networks.map(({ cidr }) => cidr)
-  const nothing = takeOver ? 'No network waits for a take-over.' : 'There is no DHCP scope.'
+  const nothing = takeOver ? 'No network awaits cutover.' : 'There is no DHCP scope.'
   const line = `This would ${takeOver ? 'take over' : 'change'} ${counted(cidrs.length, 'network')}: ${cidrs.join(', ')}`
   const preview = {
     answer: { networks: cidrs },

@@ -7,7 +7,7 @@ import { servedRanges } from './dhcp-ranges.js'
 import { settingLines } from './dhcp-settings.js'
 
 export const EFFECTS_OFF =
-  'Effects are off, as after a restore, so no lease ends until: ipam effects on'
+  'Background jobs are off, as after a restore, so no lease expires. To start them: ipam effects on'
 
 export function servedByText({ served_by: servers }: Api.DhcpScope): string {
   return servers
@@ -57,7 +57,7 @@ export function notesOf(scope: Api.DhcpScope): string[] {
       `Leases outside its ranges, which are not renewed: ${scope.leases_outside_ranges}.`,
     scope.effects_off && EFFECTS_OFF,
     until &&
-      `It is unsure until ${localTime(until)}, as a restore or recovery may have lost leases: ${meanwhile}. To end that now: ipam dhcp resume ${cidr}`,
+      `It is in a safety period until ${localTime(until)}, as a restore or recovery may have lost leases: ${meanwhile}. To end that now: ipam dhcp resume ${cidr}`,
   ].filter(note => typeof note === 'string')
 }
 
@@ -69,7 +69,7 @@ export async function describe(client: Client, scope: Api.DhcpScope): Promise<st
     leases: `${scope.lease_count - scope.leases_outside_ranges}; ${free} of ${size} addresses are free`,
     ...settingLines(scope),
     rules: scope.rules.map(({ name }) => name).join(', '),
-    'on its wire': scope.wire.join(', '),
+    'same segment': scope.wire.join(', '),
     probing: probingText(scope),
     'served by': servedByText(scope),
   }).filter(([, value]) => value)

@@ -4,7 +4,7 @@ import type { Api } from '../../../client/index.js'
 /** Empty if there is nothing to say. */
 export function takenWiresText(wires: readonly Api.DhcpTakenWire[]): string {
   const lines = wires.flatMap(linesOf)
-  return lines.length === 0 ? '' : `Shared wires:\n${lines.join('\n')}\n\n`
+  return lines.length === 0 ? '' : `Shared segments:\n${lines.join('\n')}\n\n`
 }
 
 function linesOf(wire: Api.DhcpTakenWire): string[] {
@@ -15,7 +15,7 @@ function linesOf(wire: Api.DhcpTakenWire): string[] {
   const places = [...wire.shares_wire_with, ...leftOut].join()
   return [
     ...lines,
-    `  ${cidr} does not share the wire of ${leftOut.join(', ')}: it would answer the clients of ${wire.would_join.join(', ')}, which is served already`,
+    `  ${cidr} does not share the segment of ${leftOut.join(', ')}: it would answer the clients of ${wire.would_join.join(', ')}, which is served already`,
     `    To join them: ipam dhcp set ${cidr} --take-over --shares-wire-with ${places}`,
   ]
 }

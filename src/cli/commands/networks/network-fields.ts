@@ -22,7 +22,10 @@ export type NetworkOptions = DetailOptions &
 export function withNetworkOptions(command: Command): Command {
   return withDetailOptions(command)
     .addOption(
-      new Option('--name <text>', 'the same as --description, which the console calls Name').conflicts('description'),
+      new Option(
+        '--name <text>',
+        'the same as --description, which the console calls Name',
+      ).conflicts('description'),
     )
     .option('--gateway <address>', 'gateway: an address, or the word first or last')
     .option('--gateway-name <name>', 'host name of the gateway')

@@ -2,7 +2,14 @@
 import { type Command, Option } from 'commander'
 import type { Api, Client } from '../../../client/index.js'
 import { resolveNetworkIds } from '../../names.js'
-import { addressFamily, type Family, gathered, prefixLength, tagFilter, wholeNumber } from '../../parse.js'
+import {
+  addressFamily,
+  type Family,
+  gathered,
+  prefixLength,
+  tagFilter,
+  wholeNumber,
+} from '../../parse.js'
 import { LABELS } from './network-fields.js'
 
 export type ParentOptions = {
@@ -30,7 +37,11 @@ export function withParentOptions(command: Command): Command {
       'allocate the next free subnet of this network; if repeated, of the first with free space',
       gathered,
     )
-    .option('--prefix-length <n>', 'prefix length of the new subnet, such as 26 or /26', prefixLength)
+    .option(
+      '--prefix-length <n>',
+      'prefix length of the new subnet, such as 26 or /26',
+      prefixLength,
+    )
   const heading = 'Instead of --parent, use the first matching network with free space:'
   for (const option of [
     ...LABELS.map(label => new Option(`--parent-${label} <name>`, `with this ${label}`)),

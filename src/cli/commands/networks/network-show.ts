@@ -1,7 +1,13 @@
 // ipam network show, stats and free: one network's details, its utilization and its free prefixes.
 import { Command } from 'commander'
 import type { Api, Client } from '../../../client/index.js'
-import { type Context, contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
+import {
+  type Context,
+  contextOf,
+  type ProcessIo,
+  withClientOptions,
+  withListOptions,
+} from '../../context.js'
 import { readNetwork, resolveNetworkId } from '../../names.js'
 import { type Column, isHumanReadable, show, showList } from '../../output/output.js'
 import { spoolPages } from '../../output/spool.js'
@@ -26,7 +32,11 @@ export function showCommand(io: ProcessIo): Command {
 }
 
 /** @param name an id or a CIDR @throws RefusedError */
-export async function showNetwork({ client, output }: Context, name: string, vrf?: string): Promise<void> {
+export async function showNetwork(
+  { client, output }: Context,
+  name: string,
+  vrf?: string,
+): Promise<void> {
   const id = await resolveNetworkId(client, name, vrf)
   const network = await readNetwork(client, id)
   const fullness = isHumanReadable(output) ? (await readStats(client, id)).fullness : undefined
@@ -54,7 +64,11 @@ function readStats(client: Client, id: string): Promise<Api.NetworkStats> {
 export function freeCommand(io: ProcessIo): Command {
   const command = withNetworkArgument(withListOptions(new Command('free')))
     .description('list the free prefixes of a network; ipam network add --parent takes one')
-    .option('--prefix-length <n>', 'only those with room for a subnet of this prefix length', prefixLength)
+    .option(
+      '--prefix-length <n>',
+      'only those with room for a subnet of this prefix length',
+      prefixLength,
+    )
   return command.action(async (name: string, { vrf, prefixLength: wanted }: FreeOptions) => {
     const { client, output } = contextOf(command, io)
     const id = await resolveNetworkId(client, name, vrf)

@@ -87,11 +87,11 @@ export function previewOf(dryRun: Api.DryRun, before: Api.Network | null): Previ
 
 function transferLines({ transfers, handed_over: handedOver }: Api.DryRun): string[] {
   if (transfers === undefined)
-    return contentsLines(handedOver ?? {}, list => `  hand    ${list} to the network that stays`)
+    return contentsLines(handedOver ?? {}, list => `  move    ${list} to the network that stays`)
   const lines = transfers.flatMap(transfer => {
     const route = `from ${transfer.from.cidr} to ${transfer.to.cidr}`
     return [
-      ...contentsLines(transfer, list => `  hand    ${list} ${route}`),
+      ...contentsLines(transfer, list => `  move    ${list} ${route}`),
       ...settingChanges(transfer).map(change => `  set     ${change}, ${route}`),
     ]
   })

@@ -256,10 +256,16 @@ t.test('the file is a valid backup of the state', async t => {
 
 t.test('ipam effects shows and switches lease expiry and history pruning', async t => {
   const { harness } = await setUp(t)
-  t.match(await ipam(harness, ['effects']), { code: 0, out: /^Effects are on: leases end/ })
-  t.match(await ipam(harness, ['effects', 'off']), { code: 0, out: /^Effects are off: no lease/ })
+  t.match(await ipam(harness, ['effects']), {
+    code: 0,
+    out: /^Background jobs are on: leases expire/,
+  })
+  t.match(await ipam(harness, ['effects', 'off']), {
+    code: 0,
+    out: /^Background jobs are off: no lease/,
+  })
   t.match(await ipam(harness, ['effects', '--json']), { out: /"enabled": false/ })
-  t.match(await ipam(harness, ['effects', 'on']), { code: 0, out: /^Effects are on/ })
+  t.match(await ipam(harness, ['effects', 'on']), { code: 0, out: /^Background jobs are on/ })
   t.match(await ipam(harness, ['effects', 'maybe']), {
     code: 2,
     err: /Allowed choices are on, off/,
