@@ -31,7 +31,7 @@ t.test('completes commands, options, ids and CIDRs', async t => {
   const { out: script } = await cli('completion', 'bash')
   const cases: readonly [string, string][] = [
     ['ipam ne', 'network'],
-    ['ipam network ', 'add list show stats edit copy resize split merge move delete'],
+    ['ipam network ', 'add list show stats free edit copy resize split merge move delete'],
     ['ipam help network s', 'show stats split'],
     ['ipam w', 'who watch webhook'],
     ['ipam allocate --range p', 'printers'],

@@ -100,7 +100,7 @@ t.test('while effects are off, why, show and clock name the cure', async t => {
   for (const line of ['dhcp show net-1', 'clock count'])
     t.match(
       (await ipam(line.split(' '), { IPAM_SERVER: harness.url })).out,
-      /no lease ends until: ipam effects on/,
+      /no lease expires.*ipam effects on/,
       line,
     )
 })

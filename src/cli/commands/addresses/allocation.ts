@@ -27,7 +27,7 @@ const PATH = '/api/v1/allocations'
 // In a narrow terminal, `text` columns are truncated and `optional` ones dropped. `wide` ones need `-o wide`.
 const columnsOf = ({ network, vrf }: NetworkColumns): readonly Column<Api.Allocation>[] => [
   { title: 'ID', value: row => row.id },
-  { title: 'IP', value: addressesOf },
+  { title: 'IP', value: addressesOf, sortValue: row => row.ip },
   network,
   {
     title: 'STATUS',
