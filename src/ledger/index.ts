@@ -343,4 +343,5 @@ export {
   formatNumber,
   isReserved as isReservedNumber,
   parseNumber,
+  VNI_MAX,
 } from './space/numbers/number-format.js'

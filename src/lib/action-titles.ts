@@ -55,6 +55,7 @@ const kinds = {
   'number-pool': ['number pool', 'number pools'],
   number: ['number', 'numbers'],
   vlan: ['VLAN', 'VLANs'],
+  vni: ['VNI', 'VNIs'],
   asn: ['AS number', 'AS numbers'],
   rt: ['route target', 'route targets'],
   rd: ['route distinguisher', 'route distinguishers'],

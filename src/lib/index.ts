@@ -214,7 +214,11 @@ export { storedReason } from './reasons/stored-reason.js'
 export { addressFaults } from './reasons/templates.js'
 export { releaseBytes } from './release-bytes.js'
 export { replaceFile, replaceFileAsync } from './replace-file.js'
-export { CLAIMS_RELEASED_PER_DELETE_MAX, isRestorablePool } from './restorable-pools.js'
+export {
+  CLAIMS_RELEASED_PER_DELETE_MAX,
+  isRestorableKind,
+  isRestorablePool,
+} from './restorable-pools.js'
 export { roughDuration } from './rough-duration.js'
 export {
   canonicalRouteValue,

@@ -12,6 +12,7 @@ import type {
   IdempotencyRecord,
   LedgerRows,
   NumberClaim,
+  NumberSpan,
   Outcome,
   PendingPoolDeletion,
   PruneBatch,
@@ -208,6 +209,10 @@ export class SqliteRows extends PlainTables implements LedgerRows {
 
   numberClaims(poolId: number, limit: number): NumberClaim[] {
     return this.#numbers.claims(poolId, limit)
+  }
+
+  allocatedSpan(poolId: number): NumberSpan | null {
+    return this.#numbers.span(poolId)
   }
 
   saveDeletion(deletion: PendingPoolDeletion): void {

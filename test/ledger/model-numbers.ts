@@ -20,6 +20,17 @@ const isLive = (claim: NumberClaim) => claim.status === 'allocated'
 const textOf = ({ administrator, kind }: NumberPool, value: number) =>
   kind === 'rt' || kind === 'rd' ? `${administrator}:${value}` : `${value}`
 
+type Range = Pick<NumberPool, 'rangeStart' | 'rangeEnd'>
+
+const overlap = (one: Range, other: Range) =>
+  Math.max(one.rangeStart, other.rangeStart) <= Math.min(one.rangeEnd, other.rangeEnd)
+
+function checkOrder({ rangeStart, rangeEnd }: Range): void {
+  const reason = `must not be below the start, ${rangeStart}`
+  if (rangeEnd < rangeStart)
+    refuse({ code: 'invalid', field: 'range_end', value: `${rangeEnd}`, reason })
+}
+
 export class ModelNumbers {
   pools: NumberPool[] = []
   claims: NumberClaim[] = []
@@ -52,10 +63,7 @@ export class ModelNumbers {
     const other =
       pool &&
       vlanPools.find(
-        one =>
-          one !== pool &&
-          one.administrator === pool.administrator &&
-          Math.max(one.rangeStart, pool.rangeStart) <= Math.min(one.rangeEnd, pool.rangeEnd),
+        one => one !== pool && one.administrator === pool.administrator && overlap(one, pool),
       )
     return other ? [{ code: 'vlan-ids-shared', pool: name, other: other.name }] : []
   }
@@ -63,10 +71,7 @@ export class ModelNumbers {
   create(command: Of<'number-pool.create'>): Result {
     const { type: _, details: __, ...facts } = command
     const holder = this.pools.find(pool => pool.name === facts.name)
-    if (facts.rangeEnd < facts.rangeStart) {
-      const reason = `must not be below the start, ${facts.rangeStart}`
-      refuse({ code: 'invalid', field: 'range_end', value: `${facts.rangeEnd}`, reason })
-    }
+    checkOrder(facts)
     if (holder) refuse({ code: 'pool-exists', kind: 'number', pool: facts.name, id: holder.id })
     this.ids.pool += 1
     const { revision, timeMs } = this.now
@@ -79,6 +84,7 @@ export class ModelNumbers {
   update(command: Of<'number-pool.update'>): Result {
     const old = this.find(command.name)
     this.checkRevision(command.ifRevision, old.revision)
+    this.checkRange(old, { ...old, ...command.set })
     const pool = edited(this.now, old, { ...old, ...command.set })
     this.pools = this.pools.map(other => (other.id === old.id ? pool : other))
     return this.answer(pool)
@@ -88,7 +94,7 @@ export class ModelNumbers {
     const pool = this.find(command.name)
     this.checkRevision(command.ifRevision, pool.revision)
     const numbers = this.figures(pool).allocated
-    if (numbers > 0 && !command.withContents && (pool.kind === 'vlan' || pool.kind === 'asn'))
+    if (numbers > 0 && !command.withContents && pool.kind !== 'rt' && pool.kind !== 'rd')
       refuse({ code: 'pool-has-numbers', pool: pool.name, numbers })
     for (const claim of this.claims) {
       if (isLive(claim) && claim.poolId === pool.id) this.end(claim)
@@ -141,6 +147,21 @@ export class ModelNumbers {
     return this.pools.some(pool => pool.id === claim?.poolId && pool.kind === 'vlan')
       ? claim
       : undefined
+  }
+
+  private checkRange(old: NumberPool, pool: NumberPool): void {
+    checkOrder(pool)
+    const own = this.claims.filter(claim => isLive(claim) && claim.poolId === pool.id)
+    const values = own.map(({ value }) => value).sort((a, b) => a - b)
+    for (const value of [...values.slice(0, 1), ...values.slice(-1)])
+      if (value < pool.rangeStart || value > pool.rangeEnd)
+        refuse({ code: 'number-outside-pool', pool: pool.name, value: textOf(pool, value) })
+    const other = this.pools
+      .filter(one => one.kind === pool.kind && one.administrator === pool.administrator)
+      .find(one => one.id !== pool.id && overlap(one, pool) && !overlap(one, old))
+    if (other === undefined) return
+    const ends = { first: textOf(other, other.rangeStart), last: textOf(other, other.rangeEnd) }
+    refuse({ code: 'number-pools-overlap', pool: pool.name, other: other.name, ...ends })
   }
 
   /** Whether a network has the number, and names no VLAN for it. */

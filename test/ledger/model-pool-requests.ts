@@ -68,6 +68,7 @@ const formats = fc.constantFrom(
   { kind: 'rt', format: 0, administrator: '65000' } as const,
   { kind: 'rd', format: 1, administrator: '10.0.0.1' } as const,
   { kind: 'vlan', format: null, administrator: null } as const,
+  { kind: 'vni', format: null, administrator: null } as const,
 )
 const numberPools = fc
   .record({
@@ -78,6 +79,13 @@ const numberPools = fc
     format: formats,
   })
   .map(({ format, ...facts }) => ({ type: 'number-pool.create' as const, ...facts, ...format }))
+const poolEdits = fc.oneof(
+  fc.constant({ description: 'new' }),
+  fc.record({
+    rangeStart: fc.integer({ min: 1, max: 8 }),
+    rangeEnd: fc.integer({ min: 1, max: 24 }),
+  }),
+)
 const values = fc.integer({ min: 0, max: 5 }).map(String)
 const numberAllocations = fc
   .record({
@@ -94,9 +102,9 @@ const numberReleases = fc
 export const numberCommands: fc.Arbitrary<Command> = fc.oneof(
   { weight: 4, arbitrary: numberPools },
   {
-    weight: 1,
-    arbitrary: numberNames.map((name): Command => {
-      return { type: 'number-pool.update', name, ifRevision: null, set: { description: 'new' } }
+    weight: 3,
+    arbitrary: fc.tuple(numberNames, poolEdits).map(([name, set]): Command => {
+      return { type: 'number-pool.update', name, ifRevision: null, set }
     }),
   },
   {

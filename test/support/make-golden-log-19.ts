@@ -41,6 +41,7 @@ import { netboxFields } from './golden-chapters/netbox-fields.js'
 import { nonVoters } from './golden-chapters/non-voters.js'
 import { optionTexts } from './golden-chapters/option-texts.js'
 import { poolContents } from './golden-chapters/pool-contents.js'
+import { poolRanges } from './golden-chapters/pool-ranges.js'
 import { promises } from './golden-chapters/promises.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
 import { records } from './golden-chapters/records.js'
@@ -151,6 +152,7 @@ function record(): readonly ApplyEntry[] {
   unusedChoice(script)
   keptLabels(script)
   netboxFields(script)
+  poolRanges(script)
   return script.entries
 }
 

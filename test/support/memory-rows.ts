@@ -11,6 +11,7 @@ import type {
   LedgerImage,
   LedgerRows,
   NumberClaim,
+  NumberSpan,
   Outcome,
   PendingPoolDeletion,
   PruneBatch,
@@ -222,6 +223,13 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
   numberClaims(poolId: number, limit: number): NumberClaim[] {
     const live = [...(this.tables.liveNumbers.get(poolId)?.values() ?? [])]
     return live.sort((a, b) => a.id - b.id).slice(0, limit)
+  }
+
+  allocatedSpan(poolId: number): NumberSpan | null {
+    const values = [...(this.tables.liveNumbers.get(poolId)?.keys() ?? [])]
+    return values.length === 0
+      ? null
+      : { lowest: Math.min(...values), highest: Math.max(...values) }
   }
 
   saveDeletion(deletion: PendingPoolDeletion): void {

@@ -212,6 +212,14 @@ export const refusalSamples: {
     pool: 'links',
   },
   'pool-in-use': { code: 'pool-in-use', pool: 'links', allocations: 2 },
+  'number-outside-pool': { code: 'number-outside-pool', pool: 'campus', value: '180' },
+  'number-pools-overlap': {
+    code: 'number-pools-overlap',
+    pool: 'campus',
+    other: 'lab',
+    first: '200',
+    last: '299',
+  },
   'pool-has-numbers': { code: 'pool-has-numbers', pool: 'campus', numbers: 12 },
   'pool-exhausted': {
     code: 'pool-exhausted',

@@ -2468,7 +2468,7 @@ export type Paths = {
   '/api/v1/number-pools': {
     GET: {
       query?: {
-        readonly kind?: 'rt' | 'rd' | 'vlan' | 'asn' | undefined
+        readonly kind?: 'rt' | 'rd' | 'vlan' | 'asn' | 'vni' | undefined
         readonly site?: string | undefined
         readonly limit?: number | undefined
         readonly cursor?: string | undefined

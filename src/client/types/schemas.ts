@@ -171,6 +171,7 @@ export type ActionTitleFields = {
     | 'number-pool'
     | 'number'
     | 'vlan'
+    | 'vni'
     | 'asn'
     | 'rt'
     | 'rd'
@@ -3098,7 +3099,7 @@ export type NewNumber = {
 
 export type NewNumberPool = {
   readonly name: string
-  readonly kind: 'rt' | 'rd' | 'vlan' | 'asn'
+  readonly kind: 'rt' | 'rd' | 'vlan' | 'asn' | 'vni'
   readonly description?: string | null | undefined
   readonly format_type?: 0 | 1 | 2 | null | undefined
   readonly admin_value?: string | null | undefined
@@ -3301,7 +3302,7 @@ export type NumberClaim = {
   readonly id: string
   readonly value: string
   readonly pool_name: string
-  readonly kind: 'rt' | 'rd' | 'vlan' | 'asn'
+  readonly kind: 'rt' | 'rd' | 'vlan' | 'asn' | 'vni'
   readonly description: string | null
   readonly allocated_to: string | null
   readonly name: string | null
@@ -3333,7 +3334,7 @@ export type NumberPool = {
   readonly id: string
   readonly name: string
   readonly description: string | null
-  readonly kind: 'rt' | 'rd' | 'vlan' | 'asn'
+  readonly kind: 'rt' | 'rd' | 'vlan' | 'asn' | 'vni'
   readonly format_type: number | null
   readonly admin_value: string | null
   readonly format_display: string
@@ -3356,6 +3357,8 @@ export type NumberPool = {
 export type NumberPoolPatch = {
   readonly description?: string | null | undefined
   readonly admin_value?: string | null | undefined
+  readonly range_start?: number | string | undefined
+  readonly range_end?: number | string | undefined
 }
 
 export type NumberRelease = {
@@ -3878,7 +3881,9 @@ export type RtrdPoolDetail = {
 }
 
 export type RtrdPoolPatch = {
-  readonly description: string | null
+  readonly description?: string | null | undefined
+  readonly range_start?: number | undefined
+  readonly range_end?: number | undefined
 }
 
 export type RtrdValue = {

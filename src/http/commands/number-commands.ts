@@ -1,14 +1,17 @@
-// Builds state machine commands from requests for number pools (VLAN ids, AS numbers, route targets, distinguishers).
+// Builds state machine commands from requests for number pools (VLAN ids, VNIs, AS numbers, route targets, distinguishers).
 
 import {
   type Command,
   ENDING_VERSION,
   type NumberKind,
+  type NumberPool,
   type RouteFormat,
 } from '../../ledger/index.js'
-import { becauseIt, parseAsdot } from '../../lib/index.js'
+import { becauseIt, omitUndefined, parseAsdot } from '../../lib/index.js'
 import { invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
+import { poolNotFound } from '../request/pool-names.js'
+import { ifMatchRevision } from '../request/request-headers.js'
 import { holderOf } from './holder-fields.js'
 
 type NewNumberPool = {
@@ -38,14 +41,49 @@ export function createNumberPoolCommand(
       administrator !== null && body.format_type === FOUR_OCTET_FORMAT
         ? plainValue(administrator)
         : administrator,
-    rangeStart: rangeLimit(kind, body, 'range_start'),
-    rangeEnd: rangeLimit(kind, body, 'range_end'),
+    rangeStart: rangeLimit(kind, 'range_start', body.range_start),
+    rangeEnd: rangeLimit(kind, 'range_end', body.range_end),
   }
 }
 
+type PoolChanges = Command<'number-pool.update'>['set']
+type PoolPatch = Partial<
+  Pick<NewNumberPool, 'description' | 'admin_value' | 'range_start' | 'range_end'>
+>
+
 /** @throws ApiError 400 */
-function rangeLimit(kind: string, body: NewNumberPool, field: 'range_start' | 'range_end'): number {
-  const value = body[field]
+export async function updatePoolCommand(
+  call: Call,
+  name: string,
+  patch: PoolPatch,
+): Promise<Command<'number-pool.update'>> {
+  const ifRevision = ifMatchRevision(call)
+  const { description, ...compared } = patch
+  const needsPool = Object.keys(compared).length > 0
+  const pool = needsPool ? (await call.awaitLinearizableRead()).reads.numberPool(name) : undefined
+  if (pool === null) throw poolNotFound('number', name)
+  const set = { ...omitUndefined({ description }), ...(pool && poolChangesOf(pool, compared)) }
+  return { type: 'number-pool.update', name, ifRevision, set }
+}
+
+/**
+ * Omits a domain or range that the pool already has. A client may send back what it read, and that must also work while
+ * the cluster's command version cannot change these fields.
+ * @throws ApiError 400
+ */
+export function poolChangesOf(pool: NumberPool, patch: PoolPatch): PoolChanges {
+  const { range_start: start = pool.rangeStart, range_end: end = pool.rangeEnd } = patch
+  const rangeStart = rangeLimit(pool.kind, 'range_start', start)
+  const rangeEnd = rangeLimit(pool.kind, 'range_end', end)
+  return omitUndefined({
+    administrator: patch.admin_value === pool.administrator ? undefined : patch.admin_value,
+    rangeStart: rangeStart === pool.rangeStart ? undefined : rangeStart,
+    rangeEnd: rangeEnd === pool.rangeEnd ? undefined : rangeEnd,
+  })
+}
+
+/** @throws ApiError 400 */
+function rangeLimit(kind: string, field: string, value: number | string): number {
   if (typeof value === 'number') return value
   const asn = kind === 'asn' ? parseAsdot(value) : null
   if (asn !== null) return asn

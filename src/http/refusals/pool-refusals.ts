@@ -44,6 +44,19 @@ export const poolRefusals = {
     chinese: '资源池中仍有已分配的编号',
     fields: ({ numbers }) => ({ numbers }),
   },
+  'number-outside-pool': {
+    status: 409,
+    english: ({ pool, value }) =>
+      `Value '${value}' would be allocated outside the range of pool '${pool}'. The range must include all allocated values.`,
+    chinese: '已分配的值将超出资源池的范围',
+  },
+  'number-pools-overlap': {
+    status: 409,
+    english: ({ pool, other, first, last }) =>
+      `Pool '${pool}' cannot grow into pool '${other}', which has ${first} to ${last}. Choose another range, or shrink '${other}' first.`,
+    chinese: '资源池的新范围与另一个资源池重叠',
+    fields: ({ other, first, last }) => ({ other, first, last }),
+  },
   'pool-exhausted': {
     status: 409,
     english: ({ kind, pool, wanted, free }) =>

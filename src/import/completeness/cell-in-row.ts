@@ -31,6 +31,7 @@ const tests: { readonly [Use in ColumnUse]?: Test } = {
   address: always,
   first: always,
   asn: always,
+  vni: always,
   // The reader of route targets names what it leaves out.
   importTargets: always,
   exportTargets: always,

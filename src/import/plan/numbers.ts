@@ -7,8 +7,10 @@ import {
   isReservedNumber,
   type NumberClaim,
   type NumberKind,
+  numberKinds,
   type RouteFormat,
   type VlanLink,
+  VNI_MAX,
 } from '../../ledger/index.js'
 import {
   type HiddenPool,
@@ -36,9 +38,8 @@ const poolBase = { type: 'pool', description: null, administrator: null, format:
 const defaultPools: { readonly [Kind in NumberKind]?: PoolItem } = {
   vlan: { ...poolBase, name: 'vlans', kind: 'vlan', first: 1, last: 4094 },
   asn: { ...poolBase, name: 'asns', kind: 'asn', first: 1, last: 2 ** 32 - 1 },
+  vni: { ...poolBase, name: 'vnis', kind: 'vni', first: 1, last: VNI_MAX },
 }
-
-const numberKinds = ['vlan', 'asn', 'rt', 'rd'] as const
 
 export class NumberPlan {
   readonly #state: PlanningState
@@ -168,7 +169,7 @@ export class NumberPlan {
 
   /** A name is unique among the pools of all kinds. */
   #poolNamed(name: string): NumberPoolView | undefined {
-    return numberKinds.flatMap(kind =>
+    return numberKinds.names.flatMap(kind =>
       this.#state.numbers(kind).filter(({ pool }) => pool === name),
     )[0]
   }

@@ -149,6 +149,9 @@ function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse |
       const hasNames = mostly(values, text => /\p{L}/u.test(text))
       return hasNames && !withUse(all, 'vlanName') ? 'vlanName' : null
     }
+    case 'vni':
+      // Under "VXLAN", a table may only say yes or no.
+      return mostly(values, text => FLAG.test(text)) ? null : use
     case 'routeTargets':
       // A table of names and targets may list the targets themselves instead of VRFs.
       return withUse(all, 'rd', 'vrf', 'importTargets', 'exportTargets') ? use : null
@@ -210,6 +213,8 @@ function useBesideOthers({ use, title }: Candidate, all: readonly Candidate[]): 
   const hasAddresses = withUse(all, 'address', 'network', 'first') !== undefined
   // phpIPAM lists VLANs under "Number". Beside addresses, it counts the rows.
   if (use === 'vlan' && isBareNumber(title) && hasAddresses) return null
+  // Networks are not linked to VNIs, so beside them the column is an ordinary one.
+  if (use === 'vni' && hasAddresses) return null
   // In a list of switch ports, the name is not the VLAN's.
   const isOfDevice = NAME_HEADER.test(title) || withUse(all, 'port', 'interface', 'mac')
   return use === 'hostname' && !hasAddresses && withUse(all, 'vlan') && isOfDevice ? null : use

@@ -34,6 +34,8 @@ export type ColumnMeaning =
   | 'section'
   | 'rd'
   | 'asn'
+  // A VXLAN network identifier.
+  | 'vni'
   // A VLAN domain or group.
   | 'domain'
   | 'site'
@@ -84,6 +86,7 @@ const words: { readonly [Name in Exclude<ColumnMeaning, TargetMeaning>]: string 
   section: 'section',
   rd: 'rd routedistinguisher',
   asn: 'asn asnumber asnummer autonomoussystem',
+  vni: 'vni vnid l2vni l3vni vxlan vxlanid vxlanvni vxlannetworkidentifier',
   domain: 'domain vlandomain group vlangroup',
   site: 'site sitename siteslug 站点',
   tenant: 'tenant tenantname tenantslug mandant locataire inquilino 租户',
@@ -107,6 +110,7 @@ export const keyMeanings: ReadonlySet<ColumnMeaning> = new Set([
   'vlan',
   'rd',
   'asn',
+  'vni',
   'importTargets',
   'exportTargets',
 ])

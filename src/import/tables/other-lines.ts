@@ -1,4 +1,5 @@
-// Reads the rows of tables that list VLANs, AS numbers or VRFs.
+// Reads the rows of tables that list VLANs, VNIs, AS numbers or VRFs.
+import { VNI_MAX } from '../../ledger/index.js'
 import { parseAsdot } from '../../lib/index.js'
 import { mayLackZero } from '../cells/asn-cell.js'
 import { excerptOf } from '../cells/field-limits.js'
@@ -73,6 +74,30 @@ export function readAsnLine(line: TableRow, rows: RowEmitter): void {
     uncoded(`check that no spreadsheet has shortened ${text}0`),
   ]
   rows.add(line.row, item, mayLackZero(text) ? note : [])
+}
+
+/** A spreadsheet may show thousands separators, as in `10,100`. */
+const VNI = /^(?:(?:vni|vxlan)[\s-]*)?(\d{1,8}|\d{1,3}(?:[,. '\u00a0\u202f]\d{3}){1,2})$/i
+
+/** A table of VLANs or VRFs may list their VNIs too. Each VNI then gets the name and description of its row. */
+export function readVniLine(line: TableRow, rows: RowEmitter): void {
+  const text = line.textOrNull('vni')
+  if (text === null || isTotal(text)) return
+  const number = Number(VNI.exec(text)?.[1]?.replace(/\D/g, ''))
+  if (!(number >= 1 && number <= VNI_MAX)) {
+    const reason = uncoded(`it is not a VNI from 1 to ${VNI_MAX}`)
+    rows.refuse(line.row, 'number', excerptOf(text), reason)
+    return
+  }
+  rows.add(line.row, {
+    type: 'number',
+    kind: 'vni',
+    value: String(number),
+    name: line.textOrNull('hostname') ?? line.textOrNull('vlanName') ?? line.vrf,
+    description: descriptionOf(line),
+    owner: line.textOrNull('owner'),
+    ...line.labels,
+  })
 }
 
 export function readVrfLine(line: TableRow, rows: RowEmitter): void {

@@ -13,7 +13,7 @@ import { Corrections } from './corrections.js'
 import { shownCells } from './file-columns.js'
 import type { ColumnMeaning } from './header-words.js'
 import { readNetworkLine } from './network-lines.js'
-import { readAsnLine, readVlanLine, readVrfLine } from './other-lines.js'
+import { readAsnLine, readVlanLine, readVniLine, readVrfLine } from './other-lines.js'
 import { rangeReader } from './range-lines.js'
 import { type Sheet, type SheetRow, textOf } from './sheet.js'
 import { type SheetTable, splitIntoTables } from './sheet-tables.js'
@@ -23,7 +23,7 @@ import { networkInSheetName, readTitles } from './titles.js'
 import { isVlanGroup } from './vlan-columns.js'
 
 type TableKind = {
-  readonly is: 'range' | 'address' | 'network' | 'vlan' | 'vrf' | 'asn'
+  readonly is: 'range' | 'address' | 'network' | 'vlan' | 'vrf' | 'asn' | 'vni'
   /** The columns imported for this kind of table; others are skipped. */
   readonly keeps: ReadonlySet<string>
 }
@@ -35,7 +35,7 @@ const tableKind = (is: TableKind['is'], keeps: string): TableKind => ({
 })
 const vrfTable = tableKind(
   'vrf',
-  `rd vrf hostname description comment tenant ${targetMeanings.join(' ')}`,
+  `rd vrf vni hostname description comment tenant ${targetMeanings.join(' ')}`,
 )
 /** The first entry whose column occurs in a table determines its kind. The column `first` is the start of a range. */
 const tableKinds: readonly (readonly [ColumnMeaning, TableKind])[] = [
@@ -62,11 +62,12 @@ const tableKinds: readonly (readonly [ColumnMeaning, TableKind])[] = [
   ],
   [
     'vlan',
-    tableKind('vlan', 'vlan vlanName domain hostname description comment owner site tenant'),
+    tableKind('vlan', 'vlan vlanName vni domain hostname description comment owner site tenant'),
   ],
   ['rd', vrfTable],
-  ['asn', tableKind('asn', 'asn hostname description comment owner tenant')],
+  ['asn', tableKind('asn', 'asn vni hostname description comment owner tenant')],
   ...targetMeanings.map(meaning => [meaning, vrfTable] as const),
+  ['vni', tableKind('vni', 'vni hostname description comment owner site tenant')],
 ]
 
 const lineReaders = {
@@ -74,6 +75,7 @@ const lineReaders = {
   vlan: readVlanLine,
   vrf: readVrfLine,
   asn: readAsnLine,
+  vni: readVniLine,
 }
 
 /** @returns the sheets with the user's corrections */
@@ -140,7 +142,7 @@ function readBlock(
   const network = readTitles(titles, rows)
   const cells = new CellAccounts(
     used,
-    kind.is === 'vlan' || kind.is === 'asn' ? 'number' : kind.is,
+    kind.is === 'vlan' || kind.is === 'asn' || kind.is === 'vni' ? 'number' : kind.is,
     rows,
   )
   const [firstRow, lastRow] = [lines.get(0)?.row ?? 0, lines.get(lines.length - 1)?.row ?? 0]
@@ -159,9 +161,14 @@ function readBlock(
   } else {
     const views = kind.is === 'network' ? networkViews(block.columns) : [new Columns(block.columns)]
     const read = kind.is === 'range' ? rangeReader(new Columns(used), lines) : lineReaders[kind.is]
+    const listsVnisToo = kind.is !== 'vni' && kind.keeps.has('vni')
     for (const line of lines.filter(({ role }) => role !== 'prose')) {
       const given = cells.check(line, () => {
-        for (const columns of views) read(new TableRow(columns, line), rows)
+        for (const columns of views) {
+          const row = new TableRow(columns, line)
+          read(row, rows)
+          if (listsVnisToo) readVniLine(row, rows)
+        }
       })
       for (const row of given) rows.emit(row)
     }

@@ -246,7 +246,7 @@ export type Allocation = SourceMarks & {
   readonly holders?: readonly string[]
 }
 
-/** What a number pool hands out: route targets, route distinguishers, VLAN ids, AS numbers. */
+/** What a number pool hands out: route targets, route distinguishers, VLAN ids, AS numbers, VXLAN network identifiers (VNIs). */
 export type NumberKind = NameOf<typeof numberKinds>
 
 /** RT and RD formats: 0 two-octet ASN, 1 IPv4 address, 2 four-octet ASN (RFC 4364, 4.2; RFC 4360; RFC 5668). */
@@ -264,7 +264,7 @@ export const NumberPool = record({
   kind: oneOf(numberKinds),
   /** Set for RT and RD pools only. */
   format: historyAs('format_type', maybe(oneOf(routeFormats))),
-  /** RT and RD: the ASN or IPv4 address as canonical text. VLAN: the VLAN domain, or null. ASN: null. */
+  /** RT and RD: the ASN or IPv4 address as canonical text. VLAN: the VLAN domain, or null. ASN and VNI: null. */
   administrator: historyAs('admin_value', maybe(text)),
   rangeStart: count,
   rangeEnd: count,
@@ -274,6 +274,8 @@ export const NumberPool = record({
   details,
 })
 export type NumberPool = RecordOf<typeof NumberPool>
+
+export type NumberSpan = { readonly lowest: number; readonly highest: number }
 
 /** A live or past claim on one number of a pool. */
 export const NumberClaim = record({

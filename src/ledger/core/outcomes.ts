@@ -176,6 +176,16 @@ export type Refusal =
     }
   /** The pool has allocations other than blocks, which deleting it would not release. */
   | { readonly code: 'pool-has-numbers'; readonly pool: string; readonly numbers: number }
+  /** The pool would have an allocated number that is not in its range. */
+  | { readonly code: 'number-outside-pool'; readonly pool: string; readonly value: string }
+  /** The pool would grow into the pool `other`, whose range is `first` to `last`. */
+  | {
+      readonly code: 'number-pools-overlap'
+      readonly pool: string
+      readonly other: string
+      readonly first: string
+      readonly last: string
+    }
   | { readonly code: 'pool-in-use'; readonly pool: string; readonly allocations: number }
   /** No free block of that size, or no free number. `free` = what is left, as decimal text. */
   | {
@@ -248,7 +258,7 @@ export type Refusal =
 
 export type StepRefusal = { readonly step: number; readonly refusal: Refusal }
 
-/** `ip`: address blocks; `number`: RT, RD, VLAN, ASN. Each kind has its own namespace. */
+/** `ip`: address blocks; `number`: RT, RD, VLAN, VNI, ASN. Each kind has its own namespace. */
 export type PoolKind = 'ip' | 'number'
 
 /** What occupies an address that was asked for. */

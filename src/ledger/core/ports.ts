@@ -38,6 +38,7 @@ import type {
   Network,
   NumberClaim,
   NumberPool,
+  NumberSpan,
   OutsideNetwork,
   PendingPoolDeletion,
   Vrf,
@@ -184,6 +185,8 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   updateNumberClaim(claim: NumberClaim): void
   /** Live claims of a pool, even a deleted one, in id order, at most `limit`. */
   numberClaims(poolId: number, limit: number): NumberClaim[]
+  /** The lowest and highest number that a pool has allocated; null if it has none. */
+  allocatedSpan(poolId: number): NumberSpan | null
 
   saveDeletion(deletion: PendingPoolDeletion): void
   /** Removes a finished deletion. */

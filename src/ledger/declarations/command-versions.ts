@@ -320,3 +320,6 @@ export const LEAVING_NAMES_VERSION = 21
 
 /** From this version, a webhook is deleted in the same command as its owner, and its edit can name a revision. */
 export const WEBHOOK_OWNER_VERSION = 21
+
+/** From this version, a number pool can hold VXLAN network identifiers, and its range can change. */
+export const NUMBER_POOL_VERSION = 21

@@ -33,7 +33,7 @@ export const families = new NameCodes('address family', [null, null, null, null,
 /** The type of a route target or distinguisher (RFC 4364). Each value equals its code. */
 export const routeFormats = new NameCodes('format of a number pool', [0, 1, 2])
 
-export const numberKinds = new NameCodes('kind of number', ['rt', 'rd', 'vlan', 'asn'])
+export const numberKinds = new NameCodes('kind of number', ['rt', 'rd', 'vlan', 'asn', 'vni'])
 
 export const roles = new NameCodes('role', ['admin', 'manager', 'user', 'member'])
 

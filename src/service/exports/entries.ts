@@ -23,8 +23,8 @@ import {
   isTtlCapped,
   isUnheld,
   type Network,
-  type NumberKind,
   networkRange,
+  numberKinds,
   rangeContains,
   type Vrf,
 } from '../../ledger/index.js'
@@ -45,7 +45,6 @@ const PAGE_ROWS = 512
 const OCCUPANTS_PER_READ = 256
 /** Reading the clock for every entry would be a twentieth of the work. */
 const ENTRIES_PER_CHECK = 16
-const numberKinds: readonly NumberKind[] = ['vlan', 'asn', 'rd', 'rt']
 
 /** Ordered by VRF and address, each network before its contents. @throws the signal's reason */
 export async function* scanExportEntries(
@@ -220,7 +219,7 @@ function* numbers(
   const hasPools = kinds.has('pool') && narrowing.mayHaveLabels('number-pool')
   const hasNumbers = kinds.has('number') && narrowing.mayHaveLabels('number')
   if (!hasPools && !hasNumbers) return
-  for (const pool of allPages(page => reads.numberPoolPage(numberKinds, page))) {
+  for (const pool of allPages(page => reads.numberPoolPage(numberKinds.names, page))) {
     if (selection.pool !== null && pool.name !== selection.pool) continue
     const entry = poolEntry(pool)
     yield hasPools && filter.other(entry) ? entry : null

@@ -26,6 +26,7 @@ import { netboxFields0019, netboxFields0019Reverse } from './0019-netbox-fields.
 import { recordTargets0019, recordTargets0019Reverse } from './0019-record-targets.js'
 import { sourceRuns0019, sourceRuns0019Reverse } from './0019-source-runs.js'
 import { tagRenames0019, tagRenames0019Reverse } from './0019-tag-renames.js'
+import { vniPools0019Reverse } from './0019-vni-pools.js'
 import type { Reverse } from './reverse.js'
 import { tables0001 } from './up-to-14/0001-tables.js'
 import { rowCounts0002 } from './up-to-14/0002-row-counts.js'
@@ -90,6 +91,7 @@ const reverses: Readonly<Record<number, readonly Reverse[]>> = {
     holderRequests0019Reverse,
     formerGateways0019Reverse,
     loginTokens0019Reverse,
+    vniPools0019Reverse,
   ],
 }
 

@@ -1,6 +1,6 @@
 // Numbers (VLAN ids, AS numbers and so on) allocated from pools: live ones ("claims") in one table, released ones in
 // another.
-import type { NumberClaim } from '../../ledger/index.js'
+import type { NumberClaim, NumberSpan } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
 import { tablelessCodecs } from '../records/stored-tables.js'
@@ -86,8 +86,19 @@ export class NumberRows {
   readonly #selectLive: Statement<[number, number], NumberRaw>
   readonly #selectById: Statement<[number], NumberRaw>
   readonly #selectLiveInPool: Statement<[number, number], NumberRaw>
+  readonly #selectLowest: Statement<[number], number | null>
+  readonly #selectHighest: Statement<[number], number | null>
 
   constructor(db: Database) {
+    // With only one aggregate in a statement, SQLite reads only that end of the index.
+    const selectEnd = (end: 'min' | 'max') =>
+      db
+        .prepare<[number], number | null>(
+          `SELECT ${end}(value) FROM number_claims WHERE pool_id = ?`,
+        )
+        .pluck()
+    this.#selectLowest = selectEnd('min')
+    this.#selectHighest = selectEnd('max')
     this.#insertLive = db.prepare(
       `INSERT INTO number_claims (${NUMBER_COLUMNS}) VALUES (${placeholders})`,
     )
@@ -137,6 +148,12 @@ export class NumberRows {
 
   claims(poolId: number, limit: number): NumberClaim[] {
     return this.#selectLiveInPool.all(poolId, limit).map(numberClaimFromRaw)
+  }
+
+  span(poolId: number): NumberSpan | null {
+    const lowest = this.#selectLowest.get(poolId)
+    const highest = this.#selectHighest.get(poolId)
+    return lowest == null || highest == null ? null : { lowest, highest }
   }
 
   insert(claim: NumberClaim): void {

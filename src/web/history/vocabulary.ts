@@ -59,6 +59,7 @@ export const kindTexts: { readonly [Kind in TitleKind]: KindTexts } = {
   'number-pool': { one: 'kindNumberPool', counted: 'countPools' },
   number: { one: 'kindNumber', counted: 'countNumbers' },
   vlan: { one: 'vlan', counted: 'countVlans' },
+  vni: { one: 'kindVni' },
   asn: { one: 'kindAsNumber' },
   rt: { one: 'kindRouteTarget' },
   rd: { one: 'kindRouteDistinguisher' },

@@ -33,7 +33,7 @@ const CONSEQUENCES: readonly unknown[] = ['row-left-out', 'row-no-expiry']
 /** The column that names a row's subject, by row type. The first one that the file has is used. */
 const subjectUses: { readonly [type: string]: readonly string[] } = {
   network: ['network', 'address'],
-  number: ['vlan', 'asn'],
+  number: ['vlan', 'asn', 'vni'],
   range: ['first', 'address'],
   vrf: ['vrf', 'rd'],
 }

@@ -5,6 +5,7 @@ import { Field, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { useLastKnown } from '../parts/useEdit'
 import { useItemToEdit } from '../parts/useItemToEdit'
+import { numberOrText } from '../ui/Form'
 import { t } from '../ui/i18n'
 import { navigate } from '../ui/route'
 import {
@@ -35,6 +36,10 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
         of={live}
         read={readField => ({
           description: readField('description') || null,
+          ...(family === 'number' && {
+            range_start: numberOrText(readField('range_start')),
+            range_end: numberOrText(readField('range_end')),
+          }),
           ...(isVlanPool && { admin_value: readField('admin_value') || null }),
           ...(family === 'ip' && { strategy: readField('strategy') as Strategy }),
         })}
@@ -50,6 +55,24 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
               defaultValue={opened.description ?? ''}
               autoFocus
             />
+            {'kind' in opened && (
+              <>
+                <Field
+                  name="range_start"
+                  label={t('firstNumber')}
+                  defaultValue={opened.range_start}
+                  inputMode="numeric"
+                  required
+                />
+                <Field
+                  name="range_end"
+                  label={t('lastNumber')}
+                  defaultValue={opened.range_end}
+                  inputMode="numeric"
+                  required
+                />
+              </>
+            )}
             {'kind' in opened && isVlanPool && (
               <Field
                 name="admin_value"

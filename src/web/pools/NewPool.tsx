@@ -7,9 +7,10 @@ import { currentLocation, navigate } from '../ui/route'
 import { createPool, kindNames, type NumberKind, strategiesFor } from './pools'
 import { SharingQuestion } from './SharingQuestion'
 
-/** Default ranges: the usable VLAN ids, the private AS numbers, and 10,000 route targets or distinguishers. */
+/** Default ranges: the usable VLAN ids, the private AS numbers, and 10,000 VNIs, route targets or distinguishers. */
 const defaultRanges: { readonly [kind in NumberKind]: readonly [first: string, last: string] } = {
   vlan: ['2', '4094'],
+  vni: ['10000', '19999'],
   asn: ['64512', '65534'],
   rt: ['1', '10000'],
   rd: ['1', '10000'],
@@ -83,7 +84,7 @@ function NumberFields({ kind }: { readonly kind: NumberKind }): ReactNode {
   const hasAdministrator = kind === 'rt' || kind === 'rd'
   return (
     <>
-      {kind !== 'asn' && (
+      {(hasAdministrator || kind === 'vlan') && (
         <Field
           name="admin_value"
           label={t(hasAdministrator ? 'asNumberOrIpv4' : 'layer2Domain')}

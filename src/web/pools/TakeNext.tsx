@@ -99,7 +99,7 @@ export function TakeNext({
             onChange={event => onRequestValue(event.currentTarget.value.trim())}
             classNames={{ input: 'mono' }}
           />
-          {pool.kind === 'vlan' && <Field name="name" label={t('name')} />}
+          {(pool.kind === 'vlan' || pool.kind === 'vni') && <Field name="name" label={t('name')} />}
         </>
       )}
       <Field name="holder" label={t('holder')} autoCapitalize="none" />

@@ -1,4 +1,4 @@
-// IP pools allocate blocks. Number pools allocate VLAN ids, AS numbers, route targets and route distinguishers.
+// IP pools allocate blocks. Number pools allocate VLAN ids, VNIs, AS numbers, route targets and route distinguishers.
 
 import { Action } from '../api/action'
 import { call } from '../api/call'
@@ -50,6 +50,7 @@ export const strategiesFor = (type: IpPool['pool_type']) =>
 /** Translation keys for the kinds of number pool. */
 export const kindNames = {
   vlan: 'vlanIds',
+  vni: 'vxlanIds',
   asn: 'asNumbers',
   rt: 'routeTargets',
   rd: 'routeDistinguishers',
@@ -143,6 +144,8 @@ export type PoolFields = {
   readonly description: string | null
   readonly strategy?: Strategy
   readonly admin_value?: string | null
+  readonly range_start?: number | string
+  readonly range_end?: number | string
 }
 
 export async function changePool(

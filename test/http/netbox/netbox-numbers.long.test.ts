@@ -69,6 +69,8 @@ t.test('AS numbers are unique across pools, and route targets must be well forme
   t.match(await ask('POST', 'ipam/asns/', { asn: 64513 }), { status: 400, json: { asn: Array } })
   t.match(await ask('GET', 'ipam/asns/?asn=64513'), { json: { count: 1 } })
   t.match(await ask('GET', 'ipam/asn-ranges/'), { json: { count: 1, results: [{ asn_count: 2 }] } })
+  const grown = await ask('PATCH', `ipam/asn-ranges/${range.id}/`, { end: 64_700 })
+  t.match(grown, { status: 200, json: { end: 64_700 } })
 
   for (const name of ['65000:100', '192.0.2.1:7', '4200000000:9'])
     t.match(await netbox.create('ipam/route-targets/', { name }), { name, display: name })

@@ -170,3 +170,48 @@ t.test('the audit log and the watch stream report number changes', async t => {
     ],
   )
 })
+
+t.test('a full pool of VNIs grows, is searched, and the growth is undone', async t => {
+  const harness = await start(t)
+  const path = `${POOLS}/fabric`
+  const pool = { name: 'fabric', kind: 'vni', range_start: 10_100, range_end: 10_100 }
+  t.equal((await harness.call('POST', POOLS, pool)).status, 201)
+  const held = await harness.call('POST', `${path}/allocate`, { holder: 'ci/web' })
+  t.has(held.json, { kind: 'vni', value: '10100' })
+  const grown = await harness.call('PATCH', path, { range_end: 10_199 })
+  t.has(grown.json, { range_end: 10_199, available_count: 99 })
+  const again = await harness.call('POST', `${path}/allocate`, { holder: 'ci/web' })
+  t.has(again, { status: 200, json: { value: '10100' } })
+  t.equal((await harness.call('POST', `${path}/allocate`)).json.value, '10101')
+  for (const [query, count] of [
+    ['VNI 10101', 1],
+    ['10101', 1],
+    ['AS10101', 0],
+  ] as const) {
+    const { text } = await harness.call(
+      'GET',
+      `/api/v1/search?kinds=number&q=${encodeURIComponent(query)}`,
+    )
+    t.equal(text.split('"kind":"vni"').length - 1, count, query)
+  }
+
+  const undo = `/api/v1/changes/${grown.headers.get('ipam-revision')}/undo`
+  t.match(await harness.call('POST', undo, {}), {
+    status: 409,
+    text: /'10101' would be allocated outside/,
+  })
+  await harness.call('POST', `${path}/release`, { value: 10_101 })
+  t.equal((await harness.call('POST', undo, {})).status, 200)
+  t.has((await harness.call('GET', path)).json, { range_end: 10_100 })
+})
+
+t.test('the other APIs change a range too', async t => {
+  const harness = await start(t)
+  const targets = { name: 'rt', pool_type: 'rt', format_type: 0, admin_value: '65000' }
+  await harness.call('POST', '/api/v1/rtrd-pools', { ...targets, range_start: 1, range_end: 2 })
+  const grown = await harness.call('PATCH', '/api/v1/rtrd-pools/rt', { range_end: 9 })
+  t.has(grown, { status: 200, json: { range_start: 1, range_end: 9 } })
+  await harness.call('POST', POOLS, { name: 'as', kind: 'asn', range_start: 1, range_end: 2 })
+  const dotted = await harness.call('PATCH', `${POOLS}/as`, { range_end: '1.10' })
+  t.has(dotted.json, { range_end: 65_546 })
+})

@@ -18,6 +18,9 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   'only used addresses were left': ['allocation.create', 'allocation.move'],
   'range-full': ['allocation.create'],
   'run-is-open': ['allocation.restore'],
+  'a number pool grew': ['number-pool.update'],
+  'number-outside-pool': ['number-pool.update'],
+  'a VNI': ['number.allocate', 'number.release'],
   'vlan-in-use': ['number.release', 'number-pool.delete'],
   'network.updated': ['number.update'],
   'an outside address': ['allocation.create', 'allocation.release', 'allocation.restore', 'expire'],
@@ -188,6 +191,11 @@ function eventsOf(reads: Reads, revision: number): string[] {
     const isNetwork = entity === 'network'
     const [had = 0, has = 0] = [before, after].map(one => (one?.holders as string[])?.length ?? 0)
     const happened = {
+      'a number pool grew':
+        entity === 'number-pool' && Number(after?.range_end) > Number(before?.range_end),
+      'a VNI':
+        entity === 'number' &&
+        reads.plan.numberPools(['vni']).some(({ id }) => id === after?.pool_id),
       'a DHCP lease': after?.dhcp,
       'a discovered reservation': after?.discovered,
       'a lease made static': before?.dhcp && !after?.dhcp,

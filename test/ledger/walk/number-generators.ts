@@ -2,6 +2,7 @@
 import {
   ENDING_VERSION,
   formatNumber,
+  NUMBER_POOL_VERSION,
   numberKinds,
   VLAN_DOMAIN_VERSION,
 } from '../../../src/ledger/index.js'
@@ -22,6 +23,7 @@ export const numberGenerators = {
       { kind: 'vlan', format: null, administrator: null },
       { kind: 'asn', format: null, administrator: null },
     ),
+    ...vniKind(draw),
     rangeStart: draw.integer(1, 3),
     rangeEnd: draw.integer(2, 5),
     ...draw.some({ details: details(draw) }),
@@ -29,7 +31,12 @@ export const numberGenerators = {
   'number-pool.update': draw => ({
     name: numberOf(draw).pool,
     ifRevision: draw.ifRevision(),
-    set: { ...draw.some({ description: draw.text() }), ...details(draw), ...domain(draw) },
+    set: {
+      ...draw.some({ description: draw.text() }),
+      ...details(draw),
+      ...domain(draw),
+      ...range(draw),
+    },
   }),
   'number-pool.delete': draw => ({
     name: numberOf(draw).pool,
@@ -64,6 +71,20 @@ export const numberGenerators = {
     ...unlessUsed(draw),
   }),
 } satisfies Partial<Generators>
+
+function knowsVnisAndRanges(draw: Draw): boolean {
+  return (draw.reads.cluster()?.commandVersion ?? 1) >= NUMBER_POOL_VERSION
+}
+
+function vniKind(draw: Draw) {
+  const isVni = knowsVnisAndRanges(draw) && draw.chance(0.2)
+  return isVni ? ({ kind: 'vni', format: null, administrator: null } as const) : {}
+}
+
+function range(draw: Draw) {
+  if (!knowsVnisAndRanges(draw) || !draw.chance(0.6)) return {}
+  return draw.oneOf({ rangeStart: draw.integer(1, 4) }, { rangeEnd: draw.integer(1, 7) })
+}
 
 function domain(draw: Draw) {
   const isKnown = (draw.reads.cluster()?.commandVersion ?? 1) >= VLAN_DOMAIN_VERSION

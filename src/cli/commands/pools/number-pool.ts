@@ -1,4 +1,4 @@
-// ipam rtrd: pools of route targets and route distinguishers. ipam number: pools of VLAN ids and AS numbers.
+// ipam rtrd: pools of route targets and route distinguishers. ipam number: pools of VLAN ids, VNIs and AS numbers.
 
 import { Argument, Command, Option } from 'commander'
 import type { Api, Client } from '../../../client/index.js'
@@ -86,7 +86,7 @@ const numberFamily: NumberFamily = {
   ...shared,
   command: 'number',
   path: '/api/v1/number-pools',
-  pools: 'VLAN ids or AS numbers',
+  pools: 'VLAN ids, VXLAN ids (VNIs) or AS numbers',
   guardsContents: true,
   poolColumns: [
     ...shared.poolColumns,
@@ -112,8 +112,8 @@ const numberFamily: NumberFamily = {
     }
   },
   creation: command => {
-    command.addArgument(new Argument('<type>').choices(['vlan', 'asn']))
-    addRange(command, text => (ASDOT.test(text) ? text : wholeNumber(text)))
+    command.addArgument(new Argument('<type>').choices(['vlan', 'vni', 'asn']))
+    addRange(command, numberOrAsdot)
     command.option('--domain <name>', DOMAIN_HELP)
     return ([type, first, last, options]) => {
       const { domain, description } = options as { domain?: string; description?: string }
@@ -129,35 +129,44 @@ const numberFamily: NumberFamily = {
 }
 
 export function routeCommand(io: ProcessIo): Command {
-  return poolFamilyCommand(rtrdFamily, io)
+  return poolFamilyCommand(rtrdFamily, io).addCommand(editCommand(rtrdFamily, io))
 }
 
 export function numberCommand(io: ProcessIo): Command {
-  return poolFamilyCommand(numberFamily, io).addCommand(editCommand(io))
+  return poolFamilyCommand(numberFamily, io).addCommand(editCommand(numberFamily, io))
 }
 
-function editCommand(io: ProcessIo): Command {
+type EditOptions = {
+  readonly first?: number | string
+  readonly last?: number | string
+  readonly description?: string
+  readonly domain?: string
+}
+
+function editCommand(family: NumberFamily, io: ProcessIo): Command {
   const command = withClientOptions(new Command('edit'))
-    .description('change the description or layer-2 domain of a pool')
-    .addArgument(named('<name>', 'number', 'name of the pool'))
+    .description('enlarge or shrink a pool, or change its other settings')
+    .addArgument(named('<name>', family.command, 'name of the pool'))
+    .option('--first <number>', 'new first number of the range', numberOrAsdot)
+    .option('--last <number>', 'new last number of the range', numberOrAsdot)
     .option('-d, --description <text>')
-    .option('--domain <name>', DOMAIN_HELP)
-  return command.action(
-    async (name: string, options: { description?: string; domain?: string }) => {
-      const { client, output } = contextOf(command, io)
-      const body = requireChange({
-        description: textOrNull(options.description),
-        admin_value: textOrNull(options.domain),
-      })
-      const pool = await client.call({
-        method: 'PATCH',
-        path: '/api/v1/number-pools/{name}',
-        params: { name },
-        body,
-      })
-      await show(output, pool, () => `Pool ${name} changed.`)
-    },
-  )
+  if (family === numberFamily) command.option('--domain <name>', DOMAIN_HELP)
+  return command.action(async (name: string, options: EditOptions) => {
+    const { client, output } = contextOf(command, io)
+    const body = requireChange({
+      description: textOrNull(options.description),
+      admin_value: textOrNull(options.domain),
+      range_start: options.first,
+      range_end: options.last,
+    })
+    const pool = await client.call({
+      method: 'PATCH',
+      path: '/api/v1/number-pools/{name}',
+      params: { name },
+      body,
+    })
+    await show(output, pool, () => `Pool ${name} changed.`)
+  })
 }
 
 /** A VLAN pool that overlaps another, and is not to share its ids, gets its name as its domain. */
@@ -180,6 +189,10 @@ async function askForDomain(
     `This pool overlaps ${names}. If they share their VLAN ids, an id taken in one is taken in all.\nIf not, this pool gets a layer-2 domain of its own.\n`,
   )
   return (await saysYes(io, 'Share the ids?')) ? pool : { ...pool, admin_value: pool.name }
+}
+
+function numberOrAsdot(text: string): number | string {
+  return ASDOT.test(text) ? text : wholeNumber(text)
 }
 
 function addRange(command: Command, parse: (text: string) => number | string): void {

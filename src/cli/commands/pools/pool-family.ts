@@ -121,8 +121,7 @@ function addDelete<Pool extends object, Item>(
   io: ProcessIo,
 ): void {
   withConfirmOptions(command).addArgument(nameArgument(family.command))
-  if (family.guardsContents)
-    command.option('--with-contents', 'also release its VLAN ids or AS numbers')
+  if (family.guardsContents) command.option('--with-contents', 'also release its numbers')
   type Options = ConfirmOptions & { readonly withContents?: true }
   command.action(async (name: string, options: Options) => {
     const { client, output } = contextOf(command, io)

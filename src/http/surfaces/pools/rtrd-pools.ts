@@ -3,7 +3,7 @@
 import { Type } from '@sinclair/typebox'
 import { expectResult, type ResultOf } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
-import { createNumberPoolCommand } from '../../commands/number-commands.js'
+import { createNumberPoolCommand, updatePoolCommand } from '../../commands/number-commands.js'
 import { submit } from '../../commands/submit.js'
 import { answerInnerList, answerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
@@ -105,7 +105,7 @@ const updateRtrdPool = defineRoute({
   paths: [`${RTRD_POOLS_PATH}/:name`],
   id: 'updateRtrdPool',
   tag: RTRD_POOLS_DOCS_TAG,
-  summary: 'Change the description of an RT/RD pool',
+  summary: 'Change the range or description of an RT/RD pool',
   permission: 'update',
   conditional: true,
   body: schemas.RtrdPoolPatch,
@@ -120,10 +120,7 @@ const updateRtrdPool = defineRoute({
   }),
   answers: { 200: { description: 'The updated pool.', schema: schemas.RtrdPool.schema } },
   handle: async (call, { body }) => {
-    const name = await rtrdPoolNameForWrite(call)
-    const ifRevision = ifMatchRevision(call)
-    const set = { description: body.description }
-    const command = { type: 'number-pool.update' as const, name, ifRevision, set }
+    const command = await updatePoolCommand(call, await rtrdPoolNameForWrite(call), body)
     const { result, headers } = await submit(call, command, body)
     return poolAnswer(expectResult(result, 'number-pool'), 200, headers)
   },

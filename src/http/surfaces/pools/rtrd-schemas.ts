@@ -90,8 +90,12 @@ export const NewRtrdPool = Type.Object(
 )
 
 export const RtrdPoolPatch = Type.Object(
-  { description },
-  { title: 'RtrdPoolPatch', ...noExtraFields },
+  {
+    description: Type.Optional(description),
+    range_start: Type.Optional(rangeNumber),
+    range_end: Type.Optional(rangeNumber),
+  },
+  { title: 'RtrdPoolPatch', minProperties: 1, ...noExtraFields },
 )
 
 export const NewRtrdValue = Type.Object(

@@ -1,6 +1,11 @@
 // Reads what one log entry deleted, from the history and from the rows of the ended objects.
 
-import { CLAIMS_RELEASED_PER_DELETE_MAX, isFailure, valueAt } from '../../../lib/index.js'
+import {
+  CLAIMS_RELEASED_PER_DELETE_MAX,
+  isFailure,
+  isRestorableKind,
+  valueAt,
+} from '../../../lib/index.js'
 import { placeOfNetwork } from '../../core/access/places.js'
 import { sees } from '../../core/access/touch.js'
 import { DELETED_WITH_NETWORK } from '../../core/claims/network-reservations.js'
@@ -29,7 +34,7 @@ export type Deleted = Pick<Change, 'revision' | 'timeMs'> & {
   readonly userId: number | undefined
   /** In tree order. */
   readonly networks: readonly Contents[]
-  /** These two also contain AS numbers and their pools. */
+  /** These two also contain VNIs, AS numbers and their pools. */
   readonly vlans: readonly Vlan[]
   readonly vlanPools: readonly NumberPool[]
   /** The allocations that had no details before they got a release reason. */
@@ -62,13 +67,13 @@ export function isRestorableDeletion(
   )
 }
 
-/** Whether the entry deleted only pools of VLAN ids or AS numbers, and left none of their numbers to later entries. */
+/** Whether the entry deleted only pools of VLAN ids, VNIs or AS numbers, and left none of their numbers to later entries. */
 function isNumberPoolDeletion(changes: readonly Change[]): boolean {
   const isComplete = changes[0]?.n === 0 && changes.length <= CLAIMS_RELEASED_PER_DELETE_MAX
   if (!isComplete || changes.at(-1)?.action !== 'number-pool.deleted') return false
   return changes.every(({ action, before }) =>
     action === 'number-pool.deleted'
-      ? before?.kind === 'vlan' || before?.kind === 'asn'
+      ? isRestorableKind(before?.kind)
       : action === 'number.released',
   )
 }

@@ -67,7 +67,7 @@ export function rangeFromImage(image: Image, revision: number): Range {
   }
 }
 
-/** For a pool of VLAN ids or AS numbers, which have no format. */
+/** For a pool of VLAN ids, VNIs or AS numbers, which have no format. */
 export function numberPoolFromImage(image: Image, revision: number): NumberPool {
   const details = {
     title: image.title as string | null,

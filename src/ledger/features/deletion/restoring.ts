@@ -33,6 +33,7 @@ import { adopt } from '../networks/adoption.js'
 import { wishedWire } from '../networks/grants.js'
 import type { Vlan } from '../networks/vlan-links.js'
 import { numberTaken } from '../numbers/number-taken-refusal.js'
+import { checkInRange } from '../numbers/pool-range.js'
 import { checkNameFree } from '../pools/pools.js'
 import { bringBack, bringBackAll } from '../restoring/bring-back.js'
 import { grantCutsOf, returnGrants } from '../teams/grant-returns.js'
@@ -146,6 +147,8 @@ function restoreVlan(
   since: Moment,
 ): Refused | null {
   const { rows, numbers, revision } = context
+  const outside = checkInRange(pool, claim.value)
+  if (outside !== null) return outside
   const holderPoolId = numbers.holder(pool, claim.value, context.version)
   const text = formatNumber(pool, claim.value)
   if (holderPoolId !== null)

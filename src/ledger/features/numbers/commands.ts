@@ -1,12 +1,14 @@
 // Commands for number pools and their numbers.
 
 import { createDetailsField, detailChanges } from '../../core/catalogue/details.js'
-import { command, since } from '../../declarations/command.js'
+import type { NumberKind } from '../../core/entities.js'
+import { byValue, command, since } from '../../declarations/command.js'
 import {
   ACTION_UNDO_VERSION,
   ENDING_VERSION,
   HOLDER_VERSION,
   MODEL_VERSION,
+  NUMBER_POOL_VERSION,
   VLAN_DOMAIN_VERSION,
   VRF_NUMBERS_VERSION,
 } from '../../declarations/command-versions.js'
@@ -17,12 +19,13 @@ import { changes } from '../../declarations/record.js'
 const target = { name: text, ifRevision: maybe(number) }
 /** Refuses if a network is in a VLAN that would go; otherwise it keeps the bare number. */
 const unlessUsed = since(MODEL_VERSION, optional(flag))
+const kindVersion = (kind: NumberKind): number => (kind === 'vni' ? NUMBER_POOL_VERSION : 1)
 
 export const numberCommands = {
   'number-pool.create': command(27, 3, 'update', {
     name: text,
     description: maybe(text),
-    kind: oneOf(numberKinds),
+    kind: byValue(kindVersion, oneOf(numberKinds)),
     format: maybe(oneOf(routeFormats)),
     administrator: maybe(text),
     rangeStart: number,
@@ -36,13 +39,15 @@ export const numberCommands = {
       ...detailChanges,
       /** Only of a VLAN pool: its layer-2 domain. */
       administrator: since(VLAN_DOMAIN_VERSION, maybe(text)),
+      rangeStart: since(NUMBER_POOL_VERSION, number),
+      rangeEnd: since(NUMBER_POOL_VERSION, number),
     }),
   }).asStep(9),
   /** Releases its numbers too. */
   'number-pool.delete': command(29, 3, 'update', {
     ...target,
     unlessUsed,
-    /** Without it, a pool of VLAN ids or AS numbers must be empty. */
+    /** Without it, a pool of VLAN ids, VNIs or AS numbers must be empty. */
     withContents: since(ENDING_VERSION, optional(flag)),
   }).asStep(9),
   'number.allocate': command(30, 3, 'allocate', {

@@ -1,4 +1,4 @@
-// Creates, updates and deletes pools of route targets, route distinguishers, VLAN ids and AS numbers.
+// Creates, updates and deletes pools of route targets, route distinguishers, VLAN ids, VNIs and AS numbers.
 
 import { because, CLAIMS_RELEASED_PER_DELETE_MAX, isFailure } from '../../../lib/index.js'
 import { changeDetails } from '../../core/catalogue/detail-checks.js'
@@ -12,9 +12,10 @@ import { NumberPool, type PendingPoolDeletion } from '../../core/entities.js'
 import { changesNothing } from '../../core/no-change.js'
 import { WHOLE_LISTS_VERSION } from '../../declarations/command-versions.js'
 import { imageOf } from '../../declarations/record.js'
-import { explainInvalidAdministrator, numberLimits } from '../../space/numbers/number-format.js'
+import { explainInvalidAdministrator } from '../../space/numbers/number-format.js'
 import { checkVlansUnused, VLAN_ID_MAX } from '../networks/vlan-links.js'
 import { endNumberClaim } from './end-number-claim.js'
+import { checkNewRange, checkRange } from './pool-range.js'
 import { checkNewDomain, warnOfSharedIds } from './vlan-domains.js'
 
 export function createNumberPool(
@@ -63,17 +64,29 @@ export function updateNumberPool(
   const found = findNumberPool(context, command.name)
   if (isFailure(found)) return found
   const { administrator = found.administrator } = set
+  const { rangeStart = found.rangeStart, rangeEnd = found.rangeEnd } = set
+  const range = { rangeStart, rangeEnd }
   const isMoved = administrator !== found.administrator
+  const isResized = rangeStart !== found.rangeStart || rangeEnd !== found.rangeEnd
   const refused =
     checkRevision(command.ifRevision, found.revision) ??
-    (isMoved ? checkNewDomain(context, found, administrator) : null)
+    (isMoved ? checkNewDomain(context, found, administrator) : null) ??
+    (isResized ? checkNewRange(context, { ...found, administrator }, range) : null)
   if (refused !== null) return refused
   const description = set.description === undefined ? found.description : set.description
   const { timeMs: updatedMs, revision } = context
   const merged = changeDetails(context, found.details, set, `${found.kind}-pool`)
   if (isFailure(merged)) return merged
   const { details } = merged
-  const pool: NumberPool = { ...found, description, administrator, updatedMs, revision, details }
+  const pool: NumberPool = {
+    ...found,
+    ...range,
+    description,
+    administrator,
+    updatedMs,
+    revision,
+    details,
+  }
   if (changesNothing(context, found, pool)) return poolResult(context, found)
   context.rows.numberPools.save(pool)
   if (isMoved) {
@@ -136,9 +149,10 @@ function checkFormat({ kind, format }: Command<'number-pool.create'>): Refused |
       return invalid('format_type', format, 'must be 0, 1 or 2')
     case 'vlan':
     case 'asn':
+    case 'vni':
       return format === null ? null : invalid('format_type', format, 'is for RT and RD pools only')
     default:
-      return invalid('kind', kind, 'must be rt, rd, vlan or asn')
+      return invalid('kind', kind, 'must be rt, rd, vlan, asn or vni')
   }
 }
 
@@ -151,21 +165,10 @@ function checkAdministrator(command: Command<'number-pool.create'>): Refused | n
   const field = 'admin_value'
   if (kind === 'vlan') return administrator === null ? null : checkName(field, administrator)
   if (format === null) {
-    return administrator === null ? null : invalid(field, administrator, 'AS numbers have none')
+    const reason = kind === 'vni' ? 'VNIs have none' : 'AS numbers have none'
+    return administrator === null ? null : invalid(field, administrator, reason)
   }
   if (administrator === null) return invalid(field, administrator, because('missing'))
   const reason = explainInvalidAdministrator(format, administrator)
   return reason === null ? null : invalid(field, administrator, reason)
-}
-
-function checkRange(command: Command<'number-pool.create'>): Refused | null {
-  const { rangeStart, rangeEnd } = command
-  const { first, last } = numberLimits(command)
-  const isInLimits = (number: number) =>
-    Number.isInteger(number) && number >= first && number <= last
-  const reason = because('whole-number-between', { min: first, max: last })
-  if (!isInLimits(rangeStart)) return invalid('range_start', rangeStart, reason)
-  if (!isInLimits(rangeEnd)) return invalid('range_end', rangeEnd, reason)
-  if (rangeStart <= rangeEnd) return null
-  return invalid('range_end', rangeEnd, `must not be below the start, ${rangeStart}`)
 }

@@ -33,6 +33,7 @@ export function checkNewDomain(
 /** Names the oldest pool of its domain that the pool overlaps. */
 export function warnOfSharedIds(context: CommandContext, pool: NumberPool): void {
   if (context.version < VLAN_DOMAIN_VERSION || pool.kind !== 'vlan') return
-  const other = context.numbers.overlapping(pool)
-  if (other !== null) context.warn({ code: 'vlan-ids-shared', pool: pool.name, other: other.name })
+  const [other] = context.numbers.overlapping(pool)
+  if (other !== undefined)
+    context.warn({ code: 'vlan-ids-shared', pool: pool.name, other: other.name })
 }

@@ -1,5 +1,5 @@
 // The limits, administrator field and text form of each kind of number (RFC 4364, 4.2 and RFC 4360: route
-// distinguishers and targets; RFC 5668: four-octet ASNs; 802.1Q: VLANs).
+// distinguishers and targets; RFC 5668: four-octet ASNs; 802.1Q: VLANs; RFC 7348: VXLAN network identifiers).
 // A route target (RT) or distinguisher (RD) is written `administrator:number`. Its format says what the administrator
 // is: 0 a two-octet ASN, 1 an IPv4 address, 2 a four-octet ASN.
 
@@ -10,6 +10,7 @@ import { formatAddress, parseAddress } from '../address/address-text.js'
 export type NumberSpaceId = Pick<NumberPool, 'kind' | 'format' | 'administrator'>
 
 export const ASN_MAX = 4_294_967_295
+export const VNI_MAX = 16_777_215
 const ASN_TWO_OCTETS_MAX = 65_535
 
 /** Never allocated: AS_TRANS (RFC 6793, section 9) and the last 16-bit and 32-bit ASN (RFC 7300). Ascending. */
@@ -44,11 +45,12 @@ export function numberLimits({ kind, format }: NumberSpaceId): {
   readonly last: number
 } {
   if (kind === 'vlan') return { first: 1, last: 4094 }
+  if (kind === 'vni') return { first: 1, last: VNI_MAX }
   if (kind === 'asn') return { first: 1, last: ASN_MAX }
   return { first: 0, last: format === 0 ? 4_294_967_295 : 65_535 }
 }
 
-/** `65000:1000`, or the number alone for VLANs and ASNs. */
+/** `65000:1000`, or the number alone for VLANs, VNIs and ASNs. */
 export function formatNumber({ kind, administrator }: NumberSpaceId, number: number): string {
   return kind === 'rt' || kind === 'rd' ? `${administrator}:${number}` : String(number)
 }

@@ -1,4 +1,4 @@
-// The number pools (VLANs, ASNs, RTs, RDs) in memory. Pools of the same kind, format and administrator share a "space",
+// The number pools (VLANs, VNIs, ASNs, RTs, RDs) in memory. Pools of the same kind, format and administrator share a "space",
 // in which a number can be taken ("claimed") only once. The administrator is the part of an RT or RD before the colon,
 // or a VLAN's domain. Callers validate first; nothing is checked here.
 import { assert } from '../../../lib/index.js'
@@ -7,7 +7,7 @@ import { VRF_NUMBERS_VERSION } from '../../declarations/command-versions.js'
 import { routeFormats } from '../../declarations/names.js'
 import type { UndoList } from '../undo-list.js'
 import { CrossFormatNumbers } from './cross-format-numbers.js'
-import { type NumberSpaceId, reservedIn } from './number-format.js'
+import { crossFormatKey, type NumberSpaceId, reservedIn } from './number-format.js'
 import { NumberSpace } from './number-space.js'
 import { RouteNumbers, type RouteSpaceId } from './route-numbers.js'
 
@@ -87,7 +87,7 @@ export class NumberSpaces {
     this.undo.push(() => this.drop(entry))
   }
 
-  /** Updates a pool's metadata. Its name, format and range never change. */
+  /** Updates a pool's range and metadata. Its name and format never change. */
   replacePool(pool: NumberPool): void {
     const entry = this.byId.get(pool.id)
     assert(entry !== undefined, `number pool ${pool.id} is replaced and does not exist`)
@@ -98,17 +98,25 @@ export class NumberSpaces {
     })
   }
 
-  /** The oldest other pool of its space that has a part of its range. */
-  overlapping(pool: NumberPool): NumberPool | null {
-    const space = this.spaceOf(pool)
-    if (space.pools === 1) return null
-    let oldest: NumberPool | null = null
+  /** The other pools that can allocate one of the values in the pool's range, in creation order. */
+  overlapping(pool: NumberPool): NumberPool[] {
+    const space = this.spaces.get(spaceKey(pool))
+    const textKey = crossFormatKey(pool)
+    const isAlone = textKey === null && (space === undefined || this.isOnlyPoolOf(space, pool))
+    if (isAlone) return []
+    const found: NumberPool[] = []
     for (const { pool: other, space: otherSpace } of this.byId.values()) {
-      if (otherSpace !== space || other.id === pool.id) continue
-      if (other.rangeStart > pool.rangeEnd || other.rangeEnd < pool.rangeStart) continue
-      if (oldest === null || other.id < oldest.id) oldest = other
+      if (other.id === pool.id || other.rangeStart > pool.rangeEnd) continue
+      if (other.rangeEnd < pool.rangeStart) continue
+      const hasSameValues =
+        textKey === null ? otherSpace === space : crossFormatKey(other) === textKey
+      if (hasSameValues) found.push(other)
     }
-    return oldest
+    return found.sort((a, b) => a.id - b.id)
+  }
+
+  private isOnlyPoolOf(space: NumberSpace, pool: NumberPool): boolean {
+    return space.pools === 1 && this.byId.get(pool.id)?.space === space
   }
 
   /** What a VLAN pool has handed out, lowest first. Other kinds' ranges are too long to go through. */

@@ -67,7 +67,12 @@ const KINDS: readonly Kind[] = [
   },
   {
     entity: 'number-pool',
-    fields: { description: 'description', admin_value: 'administrator' },
+    fields: {
+      description: 'description',
+      admin_value: 'administrator',
+      range_start: 'rangeStart',
+      range_end: 'rangeEnd',
+    },
     hasDetails: true,
     nameField: 'name',
     update: 'number-pool.update',

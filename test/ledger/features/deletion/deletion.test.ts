@@ -120,6 +120,21 @@ t.test('a network takes its nested networks with it, except those of another sit
   t.strictSame(networkIds(world), [1, 4])
 })
 
+t.test('a VLAN does not come back to a pool that has shrunk since', async t => {
+  const world = company(
+    vlanPool('all', null),
+    number('all', '2'),
+    updateSubnet(3, { vlanClaimId: 1 }),
+  )
+  const undo = deleted(world)
+  const edit = { type: 'number-pool.update', name: 'all', ifRevision: null } as const
+  world.result({ ...edit, set: { rangeStart: 3 } })
+  t.strictSame(world.refusal(undo), { code: 'number-outside-pool', pool: 'all', value: '2' })
+  world.result({ ...edit, set: { rangeStart: 2 } })
+  world.result(undo)
+  t.equal(world.rows.numberClaim(1, 2)?.id, 1)
+})
+
 t.test('shared VLANs stay, and so does a pool that has a grant', async t => {
   const world = company(
     vlanPool('all', null),

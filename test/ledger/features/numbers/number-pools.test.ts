@@ -227,7 +227,7 @@ t.test(
   },
 )
 
-for (const kind of ['vlan', 'asn'] as const)
+for (const kind of ['vlan', 'vni', 'asn'] as const)
   t.test(`a pool of kind ${kind} is deleted with its numbers only on request`, async t => {
     const world = new World()
     const facts = { kind, format: null, administrator: null, rangeStart: 100, rangeEnd: 199 }

@@ -1,9 +1,8 @@
-// /api/v1/number-pools: pools of route targets, route distinguishers, VLAN ids and AS numbers.
+// /api/v1/number-pools: pools of route targets, route distinguishers, VLAN ids, VNIs and AS numbers.
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type Static, Type } from '@sinclair/typebox'
-import type { NumberKind, NumberPool } from '../../../../ledger/index.js'
-import { omitUndefined } from '../../../../lib/index.js'
+import { type NumberPool, numberKinds } from '../../../../ledger/index.js'
 import {
   expectResult,
   poolsOfSite,
@@ -12,7 +11,11 @@ import {
 } from '../../../../service/index.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
-import { createNumberPoolCommand, withContentsField } from '../../../commands/number-commands.js'
+import {
+  createNumberPoolCommand,
+  updatePoolCommand,
+  withContentsField,
+} from '../../../commands/number-commands.js'
 import { submit } from '../../../commands/submit.js'
 import { answerList, inMemoryList, pageParameters } from '../../../lists/lists.js'
 import { searchableText, searchParameter, searchWords } from '../../../lists/text-search.js'
@@ -27,8 +30,6 @@ import * as schemas from './number-schemas.js'
 
 export const NUMBER_POOLS_DOCS_TAG = 'Number pools'
 export const NUMBER_POOLS_PATH = '/api/v1/number-pools'
-
-const everyKind: readonly NumberKind[] = ['rt', 'rd', 'vlan', 'asn']
 
 const NEARLY_FULL_RATIO = 0.85
 
@@ -96,7 +97,7 @@ const listPools = defineRoute({
   answers: { 200: { description: 'Pools.', schema: listOf(schemas.NumberPool.schema) } },
   handle: async (call, { query }) => {
     const { reads, scans } = call.view
-    const kinds = query.kind === undefined ? everyKind : [query.kind]
+    const kinds = query.kind === undefined ? numberKinds.names : [query.kind]
     const countBare = reads.plan.bareVlanCounter()
     const render = (pool: NumberPool) => {
       const figures = reads.numberFigures(pool.id)
@@ -180,22 +181,15 @@ const updatePool = defineRoute({
   paths: [`${NUMBER_POOLS_PATH}/:name`],
   id: 'updateNumberPool',
   tag: NUMBER_POOLS_DOCS_TAG,
-  summary: 'Change the description or layer-2 domain of a number pool',
+  summary: 'Change the range, description or layer-2 domain of a number pool',
+  description: 'The range must include all allocated numbers, and cannot grow into another pool.',
   permission: 'update',
   conditional: true,
   body: schemas.NumberPoolPatch,
   example: { description: 'Offices' },
   answers: { 200: { description: 'The updated pool.', schema: schemas.NumberPool.schema } },
   handle: async (call, { body }) => {
-    const name = poolNameOf(call, 'number')
-    const ifRevision = ifMatchRevision(call)
-    const { description, admin_value: domain } = body
-    // A client may send back what it read. An unchanged domain is not an edit.
-    const isKept =
-      domain === undefined ||
-      domain === (await call.awaitLinearizableRead()).reads.numberPool(name)?.administrator
-    const set = omitUndefined({ description, administrator: isKept ? undefined : domain })
-    const command = { type: 'number-pool.update' as const, name, ifRevision, set }
+    const command = await updatePoolCommand(call, poolNameOf(call, 'number'), body)
     const { result, headers } = await submit(call, command, body)
     return poolAnswer(expectResult(result, 'number-pool'), 200, headers)
   },
@@ -208,7 +202,7 @@ const deletePool = defineRoute({
   tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'Delete a number pool',
   description:
-    'A pool of VLAN ids or AS numbers must be empty, unless `with_contents` is set. A pool of route targets or route distinguishers is always deleted with its allocations.',
+    'A pool of VLAN ids, VNIs or AS numbers must be empty, unless `with_contents` is set. A pool of route targets or route distinguishers is always deleted with its allocations.',
   query: Type.Object({
     with_contents: Type.Optional(Type.Boolean({ description: 'Also release all its numbers.' })),
   }),

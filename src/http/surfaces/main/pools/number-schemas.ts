@@ -38,7 +38,8 @@ import { ERROR_CLAUSE } from '../../../request/validation.js'
 import { networkCidr, networkId, networkVrf, vrfNameOf } from '../views.js'
 
 export const numberKind = enumSchemaOf(numberKinds, {
-  description: 'Route targets, route distinguishers, VLAN ids (1-4094), AS numbers (1-4294967295).',
+  description:
+    'Route targets, route distinguishers, VLAN ids (1-4094), AS numbers (1-4294967295), VXLAN network identifiers (1-16777215).',
 })
 
 const lastChange = Type.Integer({ description: 'Log index of its last change; its ETag.' })
@@ -171,12 +172,14 @@ export const NumberPoolPatch = Type.Object(
       ...adminOrNull,
       description: "A VLAN pool's layer-2 domain. In other pools it cannot change.",
     }),
+    range_start: Type.Optional(rangeLimit),
+    range_end: Type.Optional(rangeLimit),
   },
   { title: 'NumberPoolPatch', minProperties: 1, ...noExtraFields },
 )
 
 const valueOptions = {
-  description: 'A VLAN id or AS number may also be a JSON number.',
+  description: 'A VLAN id, VNI or AS number may also be a JSON number.',
   [ERROR_CLAUSE]: `it must be a whole number from 0 to ${rangeNumber.maximum}, or a string like "65000:1000"`,
 }
 export const numberValue = Type.Union([poolNumberSchema, rangeNumber], valueOptions)

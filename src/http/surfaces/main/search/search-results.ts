@@ -42,7 +42,7 @@ const FoundNumber = Type.Object(
   {
     id: idSchema('num-4'),
     pool: Type.String(),
-    kind: Type.String({ description: "The pool's kind: asn, rt or rd." }),
+    kind: Type.String({ description: "The pool's kind: asn, vni, rt or rd." }),
     value: Type.String({ examples: ['65000:100'] }),
     name: stringOrNull,
   },

@@ -1,5 +1,5 @@
-// The VRFs, AS numbers, route targets and route distinguishers that /api/v1/search finds.
-import { formatNumber, type NumberPool, parseNumber, type Vrf } from '../../../../ledger/index.js'
+// The VRFs, VNIs, AS numbers, route targets and route distinguishers that /api/v1/search finds.
+import { formatNumber, type NumberKind, parseNumber, type Vrf } from '../../../../ledger/index.js'
 import { canonicalRouteValue, foldCase, parseAsdot, routeValuesIn } from '../../../../lib/index.js'
 import { allPages, visitInSlices } from '../../../../service/index.js'
 import type { Call } from '../../../call.js'
@@ -9,6 +9,8 @@ import { networkFields, type Result, writeResult } from './search-results.js'
 
 /** `65001`, `AS65001`, `asn 65001` or `AS1.10`. */
 const AS_NUMBER = /^(?:asn?\s*)?(\d{1,10}|\d{1,5}\.\d{1,5})$/
+/** `10100`, `VNI 10100` or `vxlan10100`. */
+const VNI = /^(?:(?:vni|vxlan)\s*)?(\d{1,8})$/
 
 /**
  * The query is not read as search terms, which would take `192.0.2.1:100` for an address with a port. A VRF whose whole
@@ -48,14 +50,22 @@ function hasRouteValue({ details }: Vrf, word: string): boolean {
     .some(value => value === wanted || value.startsWith(administrator))
 }
 
+type AskedNumber = { readonly value: string; readonly kinds: readonly NumberKind[] }
+
+/** A number without a word before it can be an AS number or a VNI. */
+function numberAskedFor(text: string): AskedNumber | null {
+  if (/^[\d.]+:\d+$/.test(text)) return { value: canonicalRouteValue(text), kinds: ['rt', 'rd'] }
+  const asn = AS_NUMBER.exec(text)?.[1]
+  const vni = VNI.exec(text)?.[1]
+  if (vni !== undefined) return { value: vni, kinds: asn === undefined ? ['vni'] : ['asn', 'vni'] }
+  return asn === undefined ? null : { value: String(parseAsdot(asn) ?? asn), kinds: ['asn'] }
+}
+
 /** The allocated number that the whole query is, from each pool that has it. */
 export async function findNumbers(call: Call, q: string): Promise<Result[]> {
-  const text = foldCase(q).trim()
-  const asText = AS_NUMBER.exec(text)?.[1]
-  if (asText === undefined && !/^[\d.]+:\d+$/.test(text)) return []
-  const value =
-    asText === undefined ? canonicalRouteValue(text) : String(parseAsdot(asText) ?? asText)
-  const kinds: NumberPool['kind'][] = asText === undefined ? ['rt', 'rd'] : ['asn']
+  const asked = numberAskedFor(foldCase(q).trim())
+  if (asked === null) return []
+  const { value, kinds } = asked
   const { reads } = call.view
   const found: Result[] = []
   const pools = allPages(page => reads.numberPoolPage(kinds, page))

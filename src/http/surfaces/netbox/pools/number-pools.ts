@@ -5,7 +5,7 @@ import type { NumberKind, NumberPool, Result } from '../../../../ledger/index.js
 import { qualifiedPoolName, slugOf, storedFieldsOf, tagValue } from '../../../../lib/index.js'
 import { expectResult } from '../../../../service/index.js'
 import { isSlug } from '../../../commands/catalogue-entries.js'
-import { withContentsField } from '../../../commands/number-commands.js'
+import { poolChangesOf, withContentsField } from '../../../commands/number-commands.js'
 import type { Context } from '../context.js'
 import { changedDetails, userDetails } from '../details.js'
 import { notFound, WrongFields } from '../errors.js'
@@ -114,8 +114,6 @@ export function definePoolKind(objects: PoolKindOptions): AnyKind {
     update: (pool, body, context) => {
       const { name: title, slug, ...input } = body as Input
       const [start = pool.rangeStart, end = pool.rangeEnd] = requestedRange(input)
-      if (start !== pool.rangeStart || end !== pool.rangeEnd)
-        throw new WrongFields({ __all__: ['The range cannot be changed; create another one.'] })
       const { scope_id: site = siteOf(pool) } = input
       const isMoved = Boolean(slug) || site !== siteOf(pool)
       const other = isMoved ? poolWithSlug(slug || slugOfPool(pool), site, context) : undefined
@@ -124,6 +122,7 @@ export function definePoolKind(objects: PoolKindOptions): AnyKind {
       const set = {
         ...(title === undefined ? {} : { title }),
         ...(description === undefined ? {} : { description: description || null }),
+        ...poolChangesOf(pool, { range_start: start, range_end: end }),
         ...detailChanges(pool, slug ? { ...input, slug } : input),
       }
       return [{ type: 'number-pool.update', name: pool.name, ifRevision: pool.revision, set }]

@@ -38,7 +38,7 @@ export type PoolChoice = { readonly pool: NumberPool } | { readonly hiddenPool: 
 
 /** What differs between VLANs, AS numbers and route targets. */
 export type NumberKindOptions = {
-  readonly kind: Exclude<NumberKind, 'rd'>
+  readonly kind: Exclude<NumberKind, 'rd' | 'vni'>
   readonly path: string
   readonly noun: string
   /** The plural of `noun`. */
