@@ -224,7 +224,7 @@ export class StateComparison {
     if (isSliceDamaged)
       log.error(
         { index },
-        'the history of this node is damaged; ipam check lists the affected changes. See docs/operate/upgrade.md#is-a-node-damaged',
+        'the history of this node is damaged; ipam check lists the affected changes. See docs/operate/recover.md#repair-a-node-with-corrupt-data',
       )
     // Snapshots spread damage. The mark keeps two damaged copies from outvoting the sound node.
     const mark = isSliceDamaged || (await findsDamage()) ? damageMark(nodeId) : ''

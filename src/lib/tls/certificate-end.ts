@@ -13,7 +13,7 @@ const WORDS = {
   ca: {
     subject: 'The CA',
     advice:
-      'Renew or replace the CA on every node; a new certificate from the old CA does not help. See docs/operate/security.md#a-ca-that-ends',
+      'Renew or replace the CA on every node; a new certificate from the old CA does not help. See docs/operate/tls.md#renew-a-ca-that-expires',
   },
   'client-ca': {
     subject: 'The CA for the clients',

@@ -271,7 +271,7 @@ function damageTrouble({ nodeId, facts }: MemberReport): Attention[] {
     return [{ code: 'damaged', nodeId, message }]
   }
   if (facts?.isHistoryDamaged && !facts.isStateDamaged) {
-    const message = `The history of node ${nodeId} is damaged: some past changes are altered or unreadable. The node continues to serve. See docs/operate/upgrade.md#is-a-node-damaged`
+    const message = `The history of node ${nodeId} is damaged: some past changes are altered or unreadable. The node continues to serve. See docs/operate/recover.md#repair-a-node-with-corrupt-data`
     return [{ code: 'damaged', nodeId, message }]
   }
   if (!facts?.isStateDamaged) return []
