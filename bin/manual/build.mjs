@@ -49,16 +49,25 @@ function isCurrent() {
   )
 }
 
-async function render() {
-  // These modules need packages that a fresh clone has only just installed.
-  const { outputPathOf, renderPage } = await import('./page.mjs')
-  const { chaptersOf, layOut, SEARCH_PAGE } = await import('./layout.mjs')
-  const sources = [...pathsIn('docs'), ...PROJECT_PAGES].filter(path =>
-    /\.(md|png|svg)$/.test(path),
-  )
-  const pages = sources
+function sourcePaths() {
+  return [...pathsIn('docs'), ...PROJECT_PAGES].filter(path => /\.(md|png|svg)$/.test(path))
+}
+
+/** @returns {Promise<import('./page.mjs').Page[]>} */
+export async function renderPages() {
+  const { renderPage } = await import('./page.mjs')
+  const sources = sourcePaths()
+  return sources
     .filter(path => path.endsWith('.md'))
     .map(path => renderPage(path, readFileSync(join(root, path), 'utf8'), sources))
+}
+
+async function render() {
+  // These modules need packages that a fresh clone has only just installed.
+  const { outputPathOf } = await import('./page.mjs')
+  const { chaptersOf, layOut, SEARCH_PAGE } = await import('./layout.mjs')
+  const { searchSectionsOf } = await import('./sections.mjs')
+  const pages = await renderPages()
   const index = pages.find(({ path }) => path === 'index.html')
   const chapters = chaptersOf(index)
 
@@ -67,26 +76,18 @@ async function render() {
     mkdirSync(dirname(join(staging, page.path)), { recursive: true })
     writeFileSync(join(staging, page.path), layOut(page, chapters))
   }
-  for (const picture of sources.filter(path => !path.endsWith('.md')))
+  for (const picture of sourcePaths().filter(path => !path.endsWith('.md')))
     cpSync(join(root, picture), join(staging, outputPathOf(picture)))
-  await bundleAssets(pages.filter(page => page !== index))
+  await bundleAssets(searchSectionsOf(pages))
   rmSync(target, { recursive: true, force: true })
   renameSync(staging, target)
 }
 
 /**
  * The text is part of the search page's script, so the search also works when the pages are opened as local files.
- * @param {import('./page.mjs').Page[]} pages
+ * @param {object[]} sections what the search indexes
  */
-async function bundleAssets(pages) {
-  const sections = pages.flatMap(({ path, title, sections }) =>
-    sections.map(({ level, id, heading, text }) => ({
-      url: level === 1 ? path : `${path}#${id}`,
-      page: title,
-      heading,
-      text,
-    })),
-  )
+async function bundleAssets(sections) {
   await createRequire(import.meta.url)(esbuildPackage()).build({
     absWorkingDir: join(root, ASSETS),
     entryPoints: ['search-page.ts', 'redirect.ts', 'manual.css'],

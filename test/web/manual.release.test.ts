@@ -1,33 +1,36 @@
-// The manual in a real browser: its search finds each topic by the field's term, and its pages fit a phone.
+// The manual in a real browser: its search and its redirects work, and its pages fit a phone.
 import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
-/** The page that must be the first result for each term. */
-const TERMS: { readonly [page: string]: readonly string[] } = {
-  'operate/cluster': ['high availability', 'replacing a dead node'],
-  'operate/branch-office': ['non-voting'],
-  'operate/recover': ['disaster recovery', 'network partition', 'corrupt'],
-  'operate/split-brain': ['split brain'],
-  'operate/upgrade': ['rolling upgrade', 'rollback', 'breaking changes'],
-  'operate/change-secrets': ['rotation'],
-  'operate/security': ['at rest', 'reverse proxy', 'terminates'],
-  'operate/sizing': ['CPU'],
-  'operate/access': ['RBAC'],
-  'operate/single-sign-on': ['SSO', 'MFA'],
-  'operate/troubleshooting': ['pool exhaustion'],
-  'use/migrate-dhcp': ['cutover'],
-  'use/migrate-phpipam': ['phpipam migration', 'moving from phpIPAM'],
-  'use/networks': ['child', 'supernet'],
-  'use/hosts': ['how do I add a host', 'dual-stack'],
-  'use/dhcp-relays': ['segment', 'ip helper-address'],
-  'use/dns-updates': ['DDNS'],
-  'use/command-line': ['CLI', 'prompts'],
-  'integrate/http-api': ['pagination'],
-  'integrate/transactions': ['atomic', 'optimistic'],
-  'reference/cluster': ['learner'],
-  'reference/errors': ['too-many-imports'],
-}
+/** Pages with wide tables or long commands. */
+const WIDE_PAGES: readonly string[] = [
+  'index',
+  'reference/options',
+  'reference/cli',
+  'operate/cluster',
+  'operate/branch-office',
+  'operate/recover',
+  'operate/split-brain',
+  'operate/upgrade',
+  'operate/change-secrets',
+  'operate/security',
+  'operate/sizing',
+  'operate/access',
+  'operate/single-sign-on',
+  'operate/troubleshooting',
+  'use/migrate-dhcp',
+  'use/migrate-phpipam',
+  'use/networks',
+  'use/hosts',
+  'use/dhcp-relays',
+  'use/dns-updates',
+  'use/command-line',
+  'integrate/http-api',
+  'integrate/transactions',
+  'reference/cluster',
+  'reference/errors',
+]
 
 t.test('the manual', { skip: noBrowser }, async t => {
   const world = await BrowserFixture.start(t)
@@ -40,11 +43,6 @@ t.test('the manual', { skip: noBrowser }, async t => {
   await field.fill('<img src=x>')
   await field.press('Enter')
   await page.getByRole('status').getByText('“<img src=x>”').waitFor()
-  for (const [name, terms] of Object.entries(TERMS))
-    for (const term of terms) {
-      await field.fill(term)
-      t.equal((await first.getAttribute('href'))?.split('#')[0], `${name}.html`, term)
-    }
   await field.fill('split brainn')
   await first.click()
   await page.waitForURL(/operate\/split-brain\.html/)
@@ -54,7 +52,7 @@ t.test('the manual', { skip: noBrowser }, async t => {
   await page.waitForURL(/operate\/recover\.html#repair/)
 
   await page.setViewportSize({ width: 360, height: 740 })
-  for (const name of ['index', 'reference/options', 'reference/cli', ...Object.keys(TERMS)]) {
+  for (const name of WIDE_PAGES) {
     await page.goto(`${manual}/${name}.html`)
     t.equal(
       await page.evaluate('document.documentElement.scrollWidth'),

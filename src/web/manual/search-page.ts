@@ -1,5 +1,6 @@
 // The script of the manual's search page. It shows the results for `?q=`, and updates them while the user types.
-import { createSearch, type Hit, type Section, termOf, wordsOf } from './search.js'
+import { createSearch, type Hit, type Section } from './search.js'
+import { termsOf } from './words.js'
 
 /** Filled in by bin/manual/build.mjs. */
 declare const MANUAL_SECTIONS: readonly Section[]
@@ -22,8 +23,7 @@ function element<Tag extends keyof HTMLElementTagNameMap>(
 
 function excerptOf({ section, terms }: Hit): HTMLElement {
   const words = section.text.split(' ')
-  const isMatch = (word: string): boolean =>
-    wordsOf(word).some(part => terms.includes(termOf(part) ?? ''))
+  const isMatch = (word: string): boolean => termsOf(word).some(term => terms.includes(term))
   const start = Math.max(0, words.findIndex(isMatch) - WORDS_BEFORE_MATCH)
   const end = start + EXCERPT_WORDS
   const shown = words

@@ -1,79 +1,95 @@
 // Full-text search over the sections of the manual.
-import MiniSearch from 'minisearch'
-import { stemmer } from 'stemmer'
+import MiniSearch, { type SearchResult } from 'minisearch'
+import { type Clue, pathOf, rank } from './ranking.js'
+import { conceptLineOf, conceptOf, pairsOf, stemsOfQuery, termsOf } from './words.js'
 
 export type Section = {
   readonly url: string
   /** The title of the section's page. */
   readonly page: string
   readonly heading: string
+  /** For the first section of a page, what the table of contents says about the page. */
+  readonly summary: string
   readonly text: string
 }
 
-/** `terms` are the words of the section that matched, as `termOf` returns them. */
+/** `terms` are the manual's terms that matched the query, as `termsOf` returns them. */
 export type Hit = { readonly section: Section; readonly terms: readonly string[] }
 
-/** The reference, the design pages and the changelog mention most topics, but a user is looking for the guide. */
-const FOLDER_WEIGHTS: ReadonlyMap<string, number> = new Map([
-  ['reference', 0.4],
-  ['design', 0.1],
-  ['project', 0.1],
-])
-/** For a heading that has the query's words in their order: "at rest" is not about the REST API. */
-const PHRASE_WEIGHT = 3
-const WORD = /[\p{L}\p{N}]+/gu
-const IDENTIFIER = /[\p{L}\p{N}]+(?:[-_.][\p{L}\p{N}]+)+/gu
+type Scored = Pick<SearchResult, 'id' | 'score'>
+/** A field of the section `id`, as `conceptLineOf` returns it. */
+type Line = Scored & { readonly concepts: string }
+
+const FIELD_WEIGHTS = { page: 2, heading: 3, summary: 2, text: 1 }
+/** The share of a word's score that a synonym earns. */
+const SYNONYM_WEIGHT = 0.7
+/** What two words add by being neighbours, compared with a single word that is equally rare. */
+const PAIR_WEIGHT = 0.4
+/** The score of a pair in a field of weight 1, which is about the full-text score of a rare word. */
+const PAIR_SCORE = 8
 const TYPO_DISTANCE = 0.2
-/** People type questions such as "how do I add a host", in which these words say nothing about the topic. */
-const FILLER_WORDS: ReadonlySet<string> = new Set(
-  'a an the how do does i my our we can to of in on for is are with and it from their make'.split(
-    ' ',
-  ),
-)
+const PREFIX_LENGTH_MIN = 3
 
-/** Reduces a word to its stem, so that "replacing nodes" finds "replace a node". */
-export function termOf(word: string): string | null {
-  const lowerCase = word.toLowerCase()
-  return FILLER_WORDS.has(lowerCase) ? null : stemmer(lowerCase)
+function weighted(results: readonly SearchResult[], weight: number): SearchResult[] {
+  return results.map(result => ({ ...result, score: result.score * weight }))
 }
 
-/** The words of a text. An identifier such as `network-in-use` or `raft.election` also counts as one word. */
-export function wordsOf(text: string): string[] {
-  return [...(text.match(WORD) ?? []), ...(text.match(IDENTIFIER) ?? [])]
+/** Finds a word and its synonyms. A word that the manual lacks is taken to be unfinished, or else mistyped. */
+function findWord(index: MiniSearch, stem: string): SearchResult[] {
+  const literal = index.search(stem)
+  const concept = conceptOf(stem)
+  if (concept !== stem)
+    return [
+      ...weighted(literal, 1 - SYNONYM_WEIGHT),
+      ...weighted(index.search(concept), SYNONYM_WEIGHT),
+    ]
+  if (literal.length > 0) return literal
+  const completed = index.search(stem, { prefix: stem.length >= PREFIX_LENGTH_MIN })
+  return completed.length > 0 ? completed : index.search(stem, { fuzzy: TYPO_DISTANCE })
 }
 
-function weightOf({ url, heading }: Section, query: string): number {
-  const [folder = ''] = url.split('/')
-  const hasPhrase = query.includes(' ') && heading.toLowerCase().includes(query.toLowerCase())
-  return (FOLDER_WEIGHTS.get(folder) ?? 1) * (hasPhrase ? PHRASE_WEIGHT : 1)
+/** Pairs are found by scanning these lines, because indexing them would triple the time until the first result. */
+function linesOf(section: Section): Line[] {
+  return Object.entries(FIELD_WEIGHTS).map(([field, weight]) => ({
+    id: section.url,
+    score: weight * PAIR_SCORE,
+    concepts: conceptLineOf(section[field as keyof Section]),
+  }))
 }
 
-/** A section needs only one word of the query, because a question rarely uses only the manual's words. More words rank higher. */
+/** A clue weighs more the fewer sections have it. */
+function clueOf(index: MiniSearch, results: readonly Scored[], weight: number): Clue {
+  const scores = new Map<string, number>()
+  for (const { id, score } of results) scores.set(id, (scores.get(id) ?? 0) + score)
+  const rarity = Math.log(1 + index.documentCount / Math.max(1, scores.size))
+  return { scores, weight: weight * rarity }
+}
+
+/** A section needs only one word of the query, because a question rarely uses only the manual's words. */
 export function createSearch(sections: readonly Section[]): (query: string) => Hit[] {
   const index = new MiniSearch({
-    fields: ['page', 'heading', 'text'],
-    tokenize: wordsOf,
-    processTerm: termOf,
-    searchOptions: {
-      prefix: term => term.length > 2,
-      boost: { heading: 3, page: 2 },
-    },
+    idField: 'url',
+    fields: Object.keys(FIELD_WEIGHTS),
+    tokenize: termsOf,
+    processTerm: term => term,
+    searchOptions: { boost: FIELD_WEIGHTS, tokenize: term => [term] },
   })
-  index.addAll(sections.map((section, id) => ({ id, ...section })))
-  const isKnown = (word: string): boolean =>
-    index.search(word, { tokenize: text => [text] }).length > 0
-  // A known identifier is searched only as a whole, because its parts are common words.
-  const wordsOfQuery = (query: string): string[] =>
-    query.split(/\s+/).flatMap(part => {
-      const identifiers = part.match(IDENTIFIER)?.filter(isKnown) ?? []
-      return identifiers.length > 0 ? identifiers : (part.match(WORD) ?? [])
-    })
-  return query =>
-    index
-      .search(query, {
-        tokenize: wordsOfQuery,
-        boostDocument: id => weightOf(sections[id] as Section, query),
-        fuzzy: term => !isKnown(term) && TYPO_DISTANCE,
-      })
-      .map(({ id, terms }) => ({ section: sections[id] as Section, terms }))
+  index.addAll(sections)
+  const sectionsByUrl = new Map(sections.map(section => [section.url, section]))
+  const pages = new Map<string, string[]>()
+  for (const { url } of sections) pages.set(pathOf(url), [...(pages.get(pathOf(url)) ?? []), url])
+  const lines = sections.flatMap(linesOf)
+  const findPair = (pair: string): Line[] => lines.filter(({ concepts }) => concepts.includes(pair))
+  const isKnown = (stem: string): boolean => index.search(stem, { prefix: true }).length > 0
+
+  return query => {
+    const stems = stemsOfQuery(query, isKnown)
+    const words = [...new Set(stems)].map(stem => findWord(index, stem))
+    const clues = [
+      ...words.map(results => clueOf(index, results, 1)),
+      ...pairsOf(stems).map(pair => clueOf(index, findPair(pair), PAIR_WEIGHT)),
+    ]
+    const terms = [...new Set(words.flat().flatMap(result => result.terms))]
+    return rank(pages, clues).map(url => ({ section: sectionsByUrl.get(url) as Section, terms }))
+  }
 }
