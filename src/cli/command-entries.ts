@@ -153,7 +153,7 @@ export const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'number',
-    description: 'manage pools of VLAN ids or AS numbers',
+    description: 'manage pools of VLAN ids, VXLAN ids (VNIs) or AS numbers',
     load: async io => (await import('./commands/pools/number-pool.js')).numberCommand(io),
   },
   {

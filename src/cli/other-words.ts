@@ -47,6 +47,10 @@ export const OTHER_WORDS: readonly (readonly [words: readonly string[], advice: 
     'For pools of AS numbers and VLAN ids, use: ipam number',
   ],
   [
+    ['vni', 'vnis', 'vxlan'],
+    'For pools of VXLAN network identifiers, use: ipam number create NAME vni FIRST LAST',
+  ],
+  [
     ['discover', 'discovery', 'discovered', 'devices'],
     'To discover devices, use: ipam scan. To review the results: ipam seen',
   ],

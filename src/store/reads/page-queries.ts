@@ -27,8 +27,7 @@ import type { AllocationFilter, PageRequest } from './reads.js'
 
 /** Every status code in the `claims` table; 0 is live. */
 const statuses = [0, 1, 2]
-/** Route targets, route distinguishers, VLAN ids and AS numbers. */
-const NUMBER_KIND_COUNT = 4
+const NUMBER_KIND_COUNT = numberKinds.names.length
 /** The number pool query always takes one parameter per kind. This fills the unused ones and matches nothing. */
 const NO_KIND = -1
 const POOL_ID_COLUMN = 1

@@ -178,6 +178,7 @@ t.test('a full pool of VNIs grows, is searched, and the growth is undone', async
   t.equal((await harness.call('POST', POOLS, pool)).status, 201)
   const held = await harness.call('POST', `${path}/allocate`, { holder: 'ci/web' })
   t.has(held.json, { kind: 'vni', value: '10100' })
+  t.has((await harness.call('GET', POOLS)).json, [pool])
   const grown = await harness.call('PATCH', path, { range_end: 10_199 })
   t.has(grown.json, { range_end: 10_199, available_count: 99 })
   const again = await harness.call('POST', `${path}/allocate`, { holder: 'ci/web' })

@@ -91,7 +91,7 @@ export async function findVlan(
   const found = await readVlansCalled(client, text)
   const [vlan, ...others] = found
   if (vlan === undefined)
-    throw new RefusedError(404, `no pool has handed out a VLAN ${text}; see ipam vlan list`)
+    throw new RefusedError(404, `no pool has allocated a VLAN ${text}; see ipam vlan list`)
   if (others.length === 0) return vlan
   const pools = await poolsOfSite(client, await findSite?.())
   const [ofSite, another] = found.filter(({ pool_name: pool }) => pools.includes(pool))

@@ -110,7 +110,7 @@ function addList<Pool extends object, Item extends object>(
     await showList(output, {
       ...list,
       columns: family.itemColumns,
-      emptyText: `Pool ${name} has no ${items} handed out.`,
+      emptyText: `Pool ${name} has no allocated ${items}.`,
     })
   })
 }
@@ -138,7 +138,7 @@ function addDelete<Pool extends object, Item>(
       const isFinal = !isRestorablePool(pool, released.length)
       const lines = [
         `This would delete the pool ${name} (${family.rangeOf(pool)}).${isFinal ? ' It cannot be undone.' : ''}`,
-        released.length === 0 ? `It has no ${family.items} handed out.` : `It releases ${named}.`,
+        released.length === 0 ? `It has no allocated ${family.items}.` : `It releases ${named}.`,
       ]
       return { answer: { deleted: name, released }, lines }
     }

@@ -13,7 +13,7 @@ t.test('an address pool is created, used and deleted', async t => {
     code: 0,
     out: 'Pool dc1 / links created: 10.100.0.0/24.\n',
   })
-  t.match(await cli('pool', 'list', 'dc1 / links'), { out: /has no blocks handed out/ })
+  t.match(await cli('pool', 'list', 'dc1 / links'), { out: /has no allocated blocks/ })
   t.match(
     await cli('pool', 'allocate', 'dc1 / links', '30', '--owner', 'router-1', '-d', 'uplink'),
     {
