@@ -7,6 +7,7 @@ import { holderRequests } from './upgrade-holders.js'
 import { keptLabels } from './upgrade-labels.js'
 import { loginTokens } from './upgrade-login-tokens.js'
 import { omittedSite } from './upgrade-netbox.js'
+import { numberPoolWrites } from './upgrade-number-pools.js'
 import type { Site } from './upgrade-plan.js'
 import { poolDeletions } from './upgrade-pool-deletion.js'
 
@@ -38,6 +39,7 @@ export const NEW_WRITES: readonly ((site: Site) => Promise<NewWrite[]>)[] = [
   undoneCreations,
   site => holderRequests(site, WAITING),
   async () => forcedChanges(WAITING),
+  async () => numberPoolWrites(WAITING),
 ]
 
 export async function newWritesOf(site: Site): Promise<NewWrite[]> {
