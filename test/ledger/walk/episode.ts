@@ -178,6 +178,8 @@ export class Episode {
     judgeChoice(outcome)
     if (preview !== null) checkPreview(this.ledger, preview, outcome)
     if (wish.idempotency === null) checkNextFree(this.ledger, wish.command, outcome)
+    // Compared before the time advances, because a pool's next block changes when a sighting grows old.
+    const difference = outcome.ok ? null : differenceOf(this.#describe(), before)
     for (const state of states)
       Object.assign(state, { appliedIndex: revision, appliedTerm: 1, appliedTimeMs: timeMs })
     this.#holders.check(step, outcome)
@@ -191,7 +193,6 @@ export class Episode {
 
     if (toJson(outcome.refusal).includes('"internal-error"'))
       throw new Error(`${wish.command.type} was refused with internal-error`)
-    const difference = differenceOf(this.#describe(), before)
     if (difference !== null)
       throw new Error(`a refused ${wish.command.type} changed: ${difference}`)
     return outcome

@@ -44,6 +44,14 @@ const EXCEPTIONS: Readonly<Record<string, (one: Case) => boolean>> = {
     one.running !== null && (hasRelabelledParent(one) || changesLabel(one.changes, one.key)),
   // The undone request named the label, and the undo takes that back.
   'undoing a change of the label': ({ undone, key }) => changesLabel(undone, key),
+  // The creation named the label, and the hosts of an older network inside get back what they had before it.
+  'undoing a creation': ({ key, before, after, parts }) =>
+    before.around.some(
+      network =>
+        labelIn(network, key) !== null &&
+        !after.around.some(({ id }) => id === network.id) &&
+        parts.some(({ type, id }) => type === 'creation.undo' && id === network.id),
+    ),
   // The network returns as it was, around a network that stayed and has lost or never had a label of its own.
   'undoing a deletion': one =>
     one.parts.some(({ type }) => type === 'deletion.undo') && hasRelabelledParent(one),
