@@ -4,7 +4,7 @@ import { isFailure, type RouteKind } from '../lib/index.js'
 import { refuseUngranted } from './core/access/command-scopes.js'
 import { setAsideIn } from './core/access/granted-space.js'
 import type { Principal } from './core/access/identity.js'
-import { actAs } from './core/access/principal.js'
+import { actAs, originOf } from './core/access/principal.js'
 import { replayFor } from './core/access/replays.js'
 import { NetworkSearch } from './core/choice/network-search.js'
 import type { NetworkFilter } from './core/choice/terms.js'
@@ -26,7 +26,7 @@ import { type DhcpPromise, promisesOf } from './core/dhcp/promises.js'
 import { scopesOf, servingNode, staticsInside } from './core/dhcp/served.js'
 import { sharedWiresOf, type Wire } from './core/dhcp/shared-wires.js'
 import { type HostsAt, hostsAt } from './core/dns/hosts-at.js'
-import type { Allocation, Network, NumberClaim, NumberPool, Vrf } from './core/entities.js'
+import type { Allocation, Network, NumberClaim, NumberPool, Origin, Vrf } from './core/entities.js'
 import type { Change } from './core/history/change.js'
 import type { Outcome, Refusal } from './core/outcomes.js'
 import { limitReads } from './core/size-limit.js'
@@ -333,8 +333,10 @@ export class PlanView extends NextFreeView {
     command: NetworkCommand,
     principal: Principal | null = null,
     nowMs = TIME_MS_MAX,
+    origin: Origin = NOBODY,
   ): NetworkEffects | { readonly refusal: Refusal } {
     const context = this.#context(principal, 0, nowMs)
+    context.actFor(originOf({ origin, principal }))
     const prepared = refuseUngranted(context, command) ?? prepareNetworkCommand(context, command)
     if (isFailure(prepared)) return { refusal: prepared.refusal }
     return { ...prepared.effects(), ...(prepared.impact && { impact: prepared.impact() }) }
@@ -359,12 +361,10 @@ export class PlanView extends NextFreeView {
   }
 
   /** Why the command would be refused; null if it would be applied. */
-  subnetRefusal(
-    command: Command<'subnet.create'>,
-    principal: Principal | null = null,
-  ): Refusal | null {
-    const context = this.#context(principal)
-    const prepared = refuseUngranted(context, command) ?? prepareSubnet(context, command)
+  subnetRefusal(command: Command<'subnet.create'>, actor: string, userId?: number): Refusal | null {
+    const context = this.#context()
+    context.actFor({ ...NOBODY, actor, ...(userId !== undefined && { userId }) })
+    const prepared = prepareSubnet(context, command)
     return isFailure(prepared) ? prepared.refusal : null
   }
 

@@ -3,7 +3,6 @@
 import {
   addressBits,
   bytesToAddress,
-  type EndedClaim,
   families,
   type Ledger,
   type LedgerImage,
@@ -18,6 +17,7 @@ import { RecordReader } from './records/record-table.js'
 import { type StoredTable, storedTables } from './records/stored-tables.js'
 import { readSettings } from './tables/catalogue-rows.js'
 import { readDeletions } from './tables/deletion-rows.js'
+import { readEndedClaims } from './tables/past-rows.js'
 import { NO_NETWORK } from './tables/reservation-rows.js'
 import { readSessions } from './tables/session-rows.js'
 import { readState } from './tables/state-row.js'
@@ -152,26 +152,5 @@ function* readReservations(db: Database): Generator<LoadedReservation> {
       after = id
     }
     if (page.length === 0) return
-  }
-}
-
-/**
- * Ended allocations in the order they ended. That order has no index, as one would slow every release. It is needed
- * only at startup, by pools that prefer the least recently used block.
- */
-function* readEndedClaims(
-  db: Database,
-  networkId: number,
-  sinceRevision: number,
-): Generator<EndedClaim> {
-  const select = db
-    .prepare<[number, number], [number, number, Uint8Array, Uint8Array]>(
-      `SELECT id, revision, first, last FROM past_allocations INDEXED BY past_allocations_by_network
-       WHERE network_id = ? AND revision >= ? ORDER BY revision, id`,
-    )
-    .raw()
-  for (const raw of select.iterate(networkId, sinceRevision)) {
-    const [id, revision, first, last] = raw as unknown as [number, number, Uint8Array, Uint8Array]
-    yield { id, revision, first: bytesToAddress(first), last: bytesToAddress(last) }
   }
 }

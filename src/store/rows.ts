@@ -9,6 +9,7 @@ import type {
   Change,
   ClusterIdentity,
   EndedAllocation,
+  EndedClaim,
   IdempotencyRecord,
   LedgerRows,
   NumberClaim,
@@ -329,6 +330,10 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   /** Caps the timestamps of idempotency records at `latestMs`. */
   capIdempotencyTimes(latestMs: number): void {
     this.#idempotency.capTimes(latestMs)
+  }
+
+  endedClaims(networkId: number, sinceRevision: number, limit: number): EndedClaim[] {
+    return this.#past.endedClaims(networkId, sinceRevision, limit)
   }
 
   pastAllocations(range: PruneScanRange, limit: number): EndedAllocation[] {

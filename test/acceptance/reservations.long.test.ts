@@ -1,5 +1,5 @@
 // Tests that no endpoint group (/api/v1, its pools, /api, /ipam) on any node hands out reserved addresses. Only the
-// holder gets them, by converting the reservation into a region or a host.
+// holder gets them, by converting the reservation into a region, a network or a host.
 import { t } from '../support/tap.js'
 import { ADMIN_PASSWORD, sendRequest, signIn, startSignedInCluster } from './signed-in-cluster.js'
 
@@ -56,11 +56,15 @@ t.test('no endpoint hands out reserved addresses', async t => {
     )
   })
 
-  await t.test('no network can be created on or inside a reserved CIDR', async () => {
+  await t.test('nobody else can create a network on or inside a reserved CIDR', async () => {
     for (const cidr of ['10.5.23.0/24', '10.5.23.128/25']) {
-      await asAdmin(409, 'POST', '/api/v1/networks', { cidr })
-      await asAdmin(409, 'POST', '/api/subnets', { network: cidr })
-      await asAdmin(409, 'POST', '/api/v1/ip-pools', { name: cidr, pool_type: 'ipv4', cidr })
+      await requestAs(otherToken, 409, 'POST', '/api/v1/networks', { cidr })
+      await requestAs(otherToken, 409, 'POST', '/api/subnets', { network: cidr })
+      await requestAs(otherToken, 409, 'POST', '/api/v1/ip-pools', {
+        name: cidr,
+        pool_type: 'ipv4',
+        cidr,
+      })
     }
     await asAdmin(409, 'POST', '/ipam/regions', { x_octet: 5, y_octet: 23, region_name: 'no' })
   })
@@ -104,7 +108,7 @@ t.test('no endpoint hands out reserved addresses', async t => {
 
   await t.test('a cancelled reservation frees its addresses', async () => {
     const reservation = await reserve({ resource_type: 'region', x_octet: 7, y_octet: 7 })
-    await asAdmin(409, 'POST', '/api/v1/networks', { cidr: '10.7.7.0/24' })
+    await requestAs(otherToken, 409, 'POST', '/api/v1/networks', { cidr: '10.7.7.0/24' })
     const { status } = await sendRequest(
       urls[0] ?? '',
       adminToken,

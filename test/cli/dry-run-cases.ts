@@ -57,6 +57,7 @@ export const COMMANDS: { readonly [command: string]: readonly string[] } = {
   'network split': ['net-3 25'],
   'number delete': ['campus --with-contents'],
   'pool delete': ['links'],
+  'pool edit': ['links --cidr 10.100.0.0/23'],
   'range delete': ['printers'],
   'range edit': ['printers --last 10.1.0.30'],
   'range open': ['10.1.0.70'],

@@ -28,6 +28,7 @@ import { tagsAfterEdit } from './model-labels.js'
 import { withAuthor } from './model-name-authors.js'
 import { displaced, promised, promising, warningOf } from './model-promises.js'
 import { type Now, refuse } from './model-refused.js'
+import { ownReservationAround, takeOver } from './model-reserved-networks.js'
 import {
   type Cell,
   contains,
@@ -89,11 +90,11 @@ export class ModelClaims {
     }
   }
 
-  /** @param converting the reservation that is being turned into this network, if any */
+  /** @param converting for a region: the reservation that is being turned into it, or null */
   createNetwork(
     command: Command<'network.create'>,
     subnet: SubnetFacet | null = null,
-    converting: Reservation | null = null,
+    converting?: Reservation | null,
   ): Network {
     const { space } = this
     const cidr =
@@ -109,7 +110,9 @@ export class ModelClaims {
     const [parent] = space.around(vrfId, cidr.family, networkRange(cidr), cidr.prefixLength)
     const gateway = subnet?.gateway ?? null
     const { allUsable = false } = command
-    const place = { vrfId, cidr: { ...cidr, allUsable }, parent, gateway, converting }
+    const own = converting === undefined ? ownReservationAround(this, vrfId, cidr) : null
+    const site = { vrfId, cidr: { ...cidr, allUsable }, parent, gateway }
+    const place = { ...site, converting: converting ?? own }
     const adopted = adoptedAt(space, place)
     if (gateway !== null) {
       const holder = adopted.reservations.findLast(one =>
@@ -138,6 +141,7 @@ export class ModelClaims {
     }
     space.networks.push(network)
     adopt(this, network, adopted)
+    if (own !== null) takeOver(this, own, network)
     return network
   }
 

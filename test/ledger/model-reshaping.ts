@@ -29,6 +29,7 @@ import { giveWay, isKept, keepFormerGateway, keptIn, passOn, reservedFirmly } fr
 import { checkContentLabels, withKeptSites, withMergedValues } from './model-labels.js'
 import { checkNamesApart } from './model-names.js'
 import { checkApart, checkBlocksEmpty } from './model-overlaps.js'
+import { checkNothingAdopted, checkPoolSpace, withPoolGrants } from './model-pool-resizing.js'
 import { refuse, unlessRefused } from './model-refused.js'
 import { contains, isHeld, isInside, isLive, rangeOf, single, touches } from './model-space.js'
 
@@ -67,7 +68,11 @@ export class ModelReshaping {
       invalid('cidr', command.cidr, `must contain ${formatCidr(network)}, or lie in it`)
     }
     if (cidr.prefixLength === network.prefixLength) return { type: 'network', network }
-    return this.replace([network], [{ ...network, ...cidr }])[0] as Result
+    const target = { ...network, ...cidr }
+    const resize = () => this.replace([network], [target])[0] as Result
+    if (network.pool === null || network.region !== null) return resize()
+    checkPoolSpace(this.claims, network, target)
+    return withPoolGrants(this.claims, network, target, resize)
   }
 
   split(command: Command<'network.split'>): Result {
@@ -235,15 +240,18 @@ export class ModelReshaping {
     return results
   }
 
-  /** Pools and regions keep their place, and no source may grow beyond a network around it. */
+  /** Regions keep their place, pools can only be resized, and no source may grow beyond a network around it. */
   private checkSources(
     sources: readonly Network[],
     targets: readonly Network[],
     heir?: Network,
   ): void {
+    const isResize =
+      sources.length + targets.length === 2 && sources[0]?.vrfId === targets[0]?.vrfId
     for (const source of sources) {
       if (source.pool === null && (source.region === null || source === heir)) continue
-      const facet = source.pool === null ? 'region' : 'pool'
+      if (source.region === null && isResize) continue
+      const facet = source.region === null ? 'pool' : 'region'
       refuse({ code: 'network-fixed', id: source.id, cidr: formatCidr(source), facet })
     }
     for (const target of targets) {
@@ -277,6 +285,7 @@ export class ModelReshaping {
     }
     const gateway = gatewayOf(target)
     const adopted = adoptedAt(space, { vrfId, cidr: target, parent, gateway, converting: null })
+    if (target.pool !== null) checkNothingAdopted(target, adopted)
     if (vrfId === sources[0]?.vrfId) return adopted
     for (const claim of adopted.claims) {
       refuse({ code: 'place-taken', cidr, taken: textOf(claim), holder: claimHolder(claim) })
@@ -299,8 +308,10 @@ export class ModelReshaping {
       return contents[own >= 0 ? own : targets.findIndex(fits)]
     }
     for (const claim of sources.flatMap(source => space.claims(source.id, rangeOf(source)))) {
+      const roomIn = (target: Network) =>
+        target.pool !== null && claim.kind === 'block' ? rangeOf(target) : usableRange(target)
       const content =
-        contentFor(claim.networkId, target => contains(usableRange(target), claim)) ??
+        contentFor(claim.networkId, target => contains(roomIn(target), claim)) ??
         refuse({ ...left, what: textOf(claim), holder: claimHolder(claim) })
       content.claims.push(claim)
     }

@@ -3,6 +3,7 @@
 
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { access } from './golden-chapters/access.js'
+import { addedSpace } from './golden-chapters/added-space.js'
 import { choices } from './golden-chapters/choices.js'
 import { clientsKept } from './golden-chapters/clients-kept.js'
 import { copies } from './golden-chapters/copies.js'
@@ -153,6 +154,7 @@ function record(): readonly ApplyEntry[] {
   keptLabels(script)
   netboxFields(script)
   poolRanges(script)
+  addedSpace(script)
   return script.entries
 }
 

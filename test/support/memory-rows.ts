@@ -401,11 +401,12 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return [...this.tables.numberClaims.values()].sort((a, b) => a.id - b.id)
   }
 
-  private endedClaims(networkId: number, sinceRevision: number): EndedClaim[] {
+  endedClaims(networkId: number, sinceRevision: number, limit?: number): EndedClaim[] {
     return [...this.tables.allocations.values()]
       .filter(row => row.networkId === networkId && row.revision >= sinceRevision)
       .filter(row => row.status !== 'allocated' && row.heldUntilMs === null)
       .sort((a, b) => a.revision - b.revision || a.id - b.id)
+      .slice(0, limit)
       .map(({ id, revision, first, last }) => ({ id, revision, first, last }))
   }
 

@@ -158,6 +158,7 @@ export const refusalSamples: {
   'not-signed-in': { code: 'not-signed-in' },
   'not-permitted': { code: 'not-permitted', permission: 'admin', userId: 5 },
   'not-granted': { code: 'not-granted', level: 'manage', what: '10.1.0.0/16' },
+  'grant-in-the-way': { code: 'grant-in-the-way', cidr: '10.1.0.0/23', scope: '10.1.1.0/24' },
   'space-set-aside': { code: 'space-set-aside', cidr: '10.1.0.0/16', wanted: '/24' },
   'too-many-grant-changes': { code: 'too-many-grant-changes', rows: 1200, rowsMax: 1000 },
   'grant-limit': { code: 'grant-limit', limit: 'addresses_max', max: '8', what: '10.1.0.0/16' },

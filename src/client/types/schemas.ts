@@ -1981,6 +1981,7 @@ export type IpPoolDetail = {
 export type IpPoolPatch = {
   readonly description?: string | null | undefined
   readonly strategy?: 'first' | 'best' | 'last' | 'least_recently_released' | 'sparse' | undefined
+  readonly cidr?: string | undefined
 }
 
 export type IpRelease = {

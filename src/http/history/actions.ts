@@ -305,7 +305,7 @@ export const actionNames: { readonly [Action in ChangeAction]: ActionNames } = {
     addressHistory: 'convert',
     event: 'reservation_converted',
     details: image =>
-      `${image.made_network_id === undefined ? 'Allocated' : 'Made a region of'} ${reservedRangeText(image)}, which was reserved for ${image.holder}`,
+      `${image.made_network_id === undefined ? 'Allocated' : 'Created a network in'} ${reservedRangeText(image)}, which was reserved for ${image.holder}`,
   },
   'reservation.cancelled': {
     office: 'RELEASE',

@@ -15,6 +15,13 @@ export const grantRefusals = {
       `Every free ${wanted} in ${cidr} is in the scope of somebody else's grant or token, who would have access to it. Create the network by its CIDR, or ask an admin to revoke what is no longer needed: ipam grant list --without-network.`,
     chinese: '剩余的空闲空间已授权给他人',
   },
+  'grant-in-the-way': {
+    status: 409,
+    english: ({ cidr, scope }) =>
+      `The pool cannot grow to ${cidr}: ${scope} is the scope of somebody else's grant or token. Ask an admin to revoke it, or create a second pool.`,
+    chinese: '资源池要扩展到的空间已授权给他人',
+    fields: ({ scope }) => ({ scope }),
+  },
   'too-many-grant-changes': {
     status: 409,
     english: ({ rows, rowsMax }) =>

@@ -114,8 +114,8 @@ export const networkRefusals = {
   'network-fixed': {
     status: 409,
     english: ({ id, cidr, facet }, spell) =>
-      `Network ${spell.network(id)} (${cidr}) is a ${facet}, and keeps its range and its VRF.`,
-    chinese: '资源池或区域的网段范围不能更改',
+      `Network ${spell.network(id)} (${cidr}) is a ${facet}, ${facet === 'pool' ? 'which can be resized, but not split, merged or moved' : 'and keeps its range and its VRF'}.`,
+    chinese: '资源池只能调整大小，区域的网段范围不能更改',
   },
   'place-taken': {
     status: 409,
@@ -172,7 +172,7 @@ export const networkRefusals = {
   'carry-not-permitted': {
     status: 403,
     english: ({ what }) =>
-      `Only ${what === 'zones' ? 'a manager or admin' : 'a signed-in admin'} can carry ${what}. Ask one, or change the network without them.`,
+      `Only ${what === 'zones' ? 'a manager or admin' : 'a signed-in admin'} can carry ${what}. Ask one, or change the network without them.${what === 'zones' ? '' : ' A pool cannot grow without its grants.'}`,
     chinese: '没有权限让DNS区域或授权跟随该网段',
     fields: ({ what }) => ({ what }),
   },

@@ -32,8 +32,12 @@ export const reservationRefusals = {
   },
   'reservation-in-the-way': {
     status: 409,
-    english: ({ cidr, ip, reservationId }, spell) =>
-      `${cidr} cannot be created: ${ip} is reserved (${spell.other('reservation', reservationId)}), and would fill the whole network or be unusable in it.`,
+    english: ({ cidr, ip, reservationId }, spell) => {
+      const obstacle = `${cidr} cannot be created: ${ip} is reserved (${spell.other('reservation', reservationId)})`
+      return ip.includes('/')
+        ? `${obstacle}. The user who reserved it can create a network in it, unless the reservation belongs to a cloud network or an import source. Otherwise, and for an import or an undo, that user or an admin must cancel the reservation first.`
+        : `${obstacle}, and would fill the whole network or be unusable in it. Its holder or an admin can cancel the reservation.`
+    },
     chinese: '保留的IP地址与该网段冲突',
     fields: ({ reservationId }, spell) => ({
       reservation_id: spell.other('reservation', reservationId),

@@ -182,7 +182,15 @@ export const NewIpPool = Type.Object(
 )
 
 export const IpPoolPatch = Type.Object(
-  { description: Type.Optional(description), strategy: Type.Optional(strategy) },
+  {
+    description: Type.Optional(description),
+    strategy: Type.Optional(strategy),
+    cidr: Type.Optional({
+      ...cidrText,
+      description:
+        'A larger CIDR that contains the current one. The new space must be free. Grants on the old CIDR follow the pool, which needs an admin.',
+    }),
+  },
   { title: 'IpPoolPatch', minProperties: 1, ...noExtraFields },
 )
 

@@ -223,6 +223,8 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
 
   /** Up to `limit` ended allocations in (revision, id) order. */
   pastAllocations(range: PruneScanRange, limit: number): EndedAllocation[]
+  /** Up to `limit` of the network's allocations that ended in this revision or later, in (revision, id) order. */
+  endedClaims(networkId: number, sinceRevision: number, limit: number): EndedClaim[]
   /** Deletes the row of an ended allocation. */
   forgetAllocation(id: number): void
   /** Deletes ended number claims and reservations, lowest revision first. Returns the count. */

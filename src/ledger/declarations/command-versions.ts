@@ -318,6 +318,12 @@ export const FOLLOW_VERSION = 21
 /** From this version, a zone's edit warns of the host names that it takes out of DNS. */
 export const LEAVING_NAMES_VERSION = 21
 
+/** From this version, an address pool can grow into free space, and give up space that it does not use. */
+export const POOL_RESIZE_VERSION = 21
+
+/** From this version, the holder of a reserved CIDR can create a network in it. */
+export const RESERVED_NETWORK_VERSION = 21
+
 /** From this version, a webhook is deleted in the same command as its owner, and its edit can name a revision. */
 export const WEBHOOK_OWNER_VERSION = 21
 

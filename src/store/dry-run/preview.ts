@@ -62,7 +62,7 @@ export function previewWith(
   const outcome = { ...rehearsed, revision: appliedIndex, originalRevision: appliedIndex }
   if (!outcome.ok) return { outcome }
   if (effectsOf !== undefined) {
-    const effects = ledger.plan.preview(effectsOf, principal, nowMs)
+    const effects = ledger.plan.preview(effectsOf, principal, nowMs, origin)
     assert(!('refusal' in effects), 'a command that is accepted has effects')
     return { outcome, effects }
   }

@@ -1,5 +1,10 @@
 // Ended allocations, numbers and reservations: read in the order they ended, and deleted once their history is pruned.
-import { bytesToAddress, type EndedAllocation, type PruneScanRange } from '../../ledger/index.js'
+import {
+  bytesToAddress,
+  type EndedAllocation,
+  type EndedClaim,
+  type PruneScanRange,
+} from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 
 type PastRaw = [
@@ -13,11 +18,13 @@ type PastRaw = [
 const NUMBER_AND_RESERVATION_TABLES = ['past_numbers', 'past_reservations'] as const
 
 export class PastRows {
+  readonly #db: Database
   readonly #allocations: Statement<[number, number, number, number], PastRaw>
   readonly #deleteAllocation: Statement<[number]>
   readonly #deleteNumbersAndReservations: readonly Statement<[number, number]>[]
 
   constructor(db: Database) {
+    this.#db = db
     this.#allocations = db
       .prepare<[number, number, number, number], PastRaw>(
         `SELECT id, revision, network_id, first, last
@@ -44,6 +51,10 @@ export class PastRows {
     })
   }
 
+  endedClaims(networkId: number, sinceRevision: number, limit: number): EndedClaim[] {
+    return readEndedClaims(this.#db, networkId, sinceRevision).take(limit).toArray()
+  }
+
   forgetAllocation(id: number): void {
     this.#deleteAllocation.run(id)
   }
@@ -54,5 +65,26 @@ export class PastRows {
     for (const statement of this.#deleteNumbersAndReservations)
       deleted += statement.run(beforeRevision, limit - deleted).changes
     return deleted
+  }
+}
+
+/**
+ * Ended allocations in the order they ended. That order has no index, as one would slow every release. It is needed
+ * only by pools that prefer the least recently used block, at startup and when they are resized.
+ */
+export function* readEndedClaims(
+  db: Database,
+  networkId: number,
+  sinceRevision: number,
+): Generator<EndedClaim> {
+  const select = db
+    .prepare<[number, number], [number, number, Uint8Array, Uint8Array]>(
+      `SELECT id, revision, first, last FROM past_allocations INDEXED BY past_allocations_by_network
+       WHERE network_id = ? AND revision >= ? ORDER BY revision, id`,
+    )
+    .raw()
+  for (const raw of select.iterate(networkId, sinceRevision)) {
+    const [id, revision, first, last] = raw as unknown as [number, number, Uint8Array, Uint8Array]
+    yield { id, revision, first: bytesToAddress(first), last: bytesToAddress(last) }
   }
 }

@@ -228,7 +228,7 @@ t.test('a refused transaction rolls back the move of reservations to a new netwo
   t.strictSame(world.reopened().statistics(1), world.ledger.statistics(1))
 })
 
-t.test('no network, subnet, pool or region can be created within a reserved CIDR', async t => {
+t.test('nobody else can create a network, subnet, pool or region in a reserved CIDR', async t => {
   const world = new World()
   world.network('10.0.0.0/16')
   world.result(reserveCidr('10.0.5.0/24', { reason: 'mine' }))
@@ -249,7 +249,7 @@ t.test('no network, subnet, pool or region can be created within a reserved CIDR
       pool('a', `${net}.0/25`),
       region(`${net}.0/24`),
     ]) {
-      t.match(world.refusal(command), inTheWay, JSON.stringify(command))
+      t.match(refusalOf(asActor(world, 'bob', command)), inTheWay, JSON.stringify(command))
     }
   }
 })

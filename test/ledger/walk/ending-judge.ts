@@ -12,6 +12,7 @@ import { IMPORTED_TAG } from '../../../src/lib/index.js'
 import { type Ending, endingsOf, macsOf } from './endings.js'
 import type { Step } from './episode.js'
 import { type Asked, askedBy, type Part } from './requests.js'
+import { endsOf, isWithin } from './scope-judge.js'
 
 /** An ending, with all that is known about its command. */
 type Case = Ending & Asked & { readonly changes: readonly Change[]; readonly rows: LedgerRows }
@@ -61,8 +62,34 @@ const EXCEPTIONS: Readonly<Record<string, Justification>> = {
   "allocating one's own reservation": ({ kind, before, after, changes }) => {
     const made = changeOf(changes, 'allocation.created', after?.allocation_id)
     if (kind !== 'reservation' || made === undefined || made.after?.moved_from) return false
-    const { userId, actor } = made.origin
-    return before.holder_id === null ? before.holder === actor : before.holder_id === userId
+    return isHeldByAuthor(before, made)
+  },
+  // The request names the CIDR, and what the network does not cover stays reserved for the same holder.
+  "a network in one's own reservation": ({
+    kind,
+    before,
+    after,
+    changes,
+    parts,
+    running,
+    undone,
+  }) => {
+    const made = changeOf(changes, 'network.created', after?.made_network_id)
+    const isRequested = running === null && undone.length === 0 && parts.some(createsNetwork)
+    if (kind !== 'reservation' || made === undefined || !isRequested) return false
+    const reserved = endsOf(String(before.cidr))
+    const rest = changes.filter(
+      ({ action, after: part }) =>
+        action === 'reservation.created' &&
+        part?.cidr !== undefined &&
+        part.holder === before.holder &&
+        part.expires_at === before.expires_at,
+    )
+    const covered = [made, ...rest]
+      .map(one => endsOf(String(one.after?.cidr)))
+      .filter(one => isWithin(one, reserved))
+      .reduce((sum, { first, last }) => sum + last - first + 1n, 0n)
+    return isHeldByAuthor(before, made) && covered > reserved.last - reserved.first
   },
   // The client lists what it still uses, and so names the rest of its prefix.
   "a holder's clean-up": ({ before, holder, parts }) => {
@@ -155,6 +182,15 @@ function mayEndForAll(part: Part, { kind, before, changes, undone }: Case): bool
       String(after.holders) === String(holders),
   )
   return isElsewhere || changeOf(undone, 'allocation.created', before.id) !== undefined
+}
+
+function isHeldByAuthor(reservation: Image, { origin }: Change): boolean {
+  const { holder, holder_id: holderId } = reservation
+  return holderId === null ? holder === origin.actor : holderId === origin.userId
+}
+
+function createsNetwork({ type }: Part): boolean {
+  return /^(network|subnet|pool)\.create$/.test(type)
 }
 
 function asksForContents({ type, withContents, cascade }: Part): boolean {

@@ -215,7 +215,11 @@ function checkCarry(trial: Trial, command: Command): void {
     checkSome('zones', trial, [carry.zones, ({ name, isNew }) => `${name} ${isNew}`], zones)
   else deepStrictEqual(after.zones, before.zones, 'zones followed unasked')
   const grants = without(before.grants.keys(), after.grants.keys()).map(String)
-  if (asked.includes('grants'))
+  const isGrowingPool = before.networks.some(
+    ({ id, pool, prefixLength }) =>
+      pool !== null && after.networks.some(one => one.id === id && one.prefixLength < prefixLength),
+  )
+  if (asked.includes('grants') || isGrowingPool)
     checkSome('grants', trial, [carry.grants, ({ id }) => `${id}`], grants)
   else deepStrictEqual(after.grants, before.grants, 'grants followed unasked')
   const termsOf = (state: State) =>

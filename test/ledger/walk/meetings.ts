@@ -2,6 +2,7 @@
 import { type Command, gatewayOf, type Outcome } from '../../../src/ledger/index.js'
 import type { Reads } from '../../../src/store/index.js'
 import type { Step } from './episode.js'
+import { spaceEventsOf, spaceMeetings } from './space-stories.js'
 
 const CHANGES_MAX = 12
 const reshaping = ['network.resize', 'network.split', 'network.merge', 'network.move']
@@ -158,9 +159,10 @@ const UNDO_EVENTS: { readonly [Type in Command['type']]?: readonly string[] } = 
   'merge.undo': ['a merge undone'],
 }
 
-export const meetings: readonly string[] = Object.entries(typesByEvent).flatMap(([event, types]) =>
-  types.map(type => `${type}: ${event}`),
-)
+export const meetings: readonly string[] = Object.entries({
+  ...typesByEvent,
+  ...spaceMeetings,
+}).flatMap(([event, types]) => types.map(type => `${type}: ${event}`))
 
 /** Called right after the step. May name others than `meetings`. */
 export function meetingsOf(reads: Reads, { command, revision }: Step, outcome: Outcome): string[] {
@@ -185,7 +187,7 @@ function refusalEventsOf(command: Command, { refusal }: Outcome & { ok: false })
 function eventsOf(reads: Reads, revision: number): string[] {
   const changes = reads.changesBefore(null, CHANGES_MAX).filter(one => one.revision === revision)
   const isHidden = (id: unknown) => reads.rows.outsideNetworks.byKey(Number(id)) !== null
-  return changes.flatMap(({ action, entity, entityId, before, after }) => {
+  const events = changes.flatMap(({ action, entity, entityId, before, after }) => {
     const allocation = entity === 'allocation' ? reads.allocation(entityId) : null
     const network = reads.network(allocation?.networkId ?? Number(after?.network_id ?? entityId))
     const isNetwork = entity === 'network'
@@ -214,4 +216,5 @@ function eventsOf(reads: Reads, revision: number): string[] {
     }
     return [action, ...Object.entries(happened).flatMap(([event, is]) => (is ? [event] : []))]
   })
+  return [...events, ...spaceEventsOf(changes)]
 }

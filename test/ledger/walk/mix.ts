@@ -26,6 +26,7 @@ import { commandTypes, drawCommand } from './generators.js'
 import { canCarry, reshapeStory } from './reshape-stories.js'
 import { hasSources } from './sources/source-generators.js'
 import { sourceStory } from './sources/source-story.js'
+import { hasSpaceStories, spaceStory } from './space-stories.js'
 
 export type Wish = Pick<Request, 'command' | 'origin' | 'principal' | 'idempotency'>
 type Move = Command['type'] | 'undo'
@@ -72,6 +73,7 @@ export class Mix {
   readonly #storyRate: number
   readonly #reshapeRate: number
   readonly #sourceRate: number
+  readonly #spaceRate: number
   /** What comes before anything else is drawn. */
   readonly #opening: Scene[] = ['user.bootstrap', 'vrf.create', 'network.create']
 
@@ -116,6 +118,7 @@ export class Mix {
     this.#storyRate = hasDevices ? draw.oneOf(0, 0.03, 0.08) : 0
     this.#reshapeRate = types === commandTypes ? draw.oneOf(0, 0, 0, 0.01, 0.2) : 0
     this.#sourceRate = types === commandTypes ? draw.oneOf(0, 0, 0, 0.02, 0.1) : 0
+    this.#spaceRate = types === commandTypes ? draw.oneOf(0, 0, 0, 0.02, 0.1) : 0
     this.#signedInRate = otherRate === 0 ? 0 : 0.85
     this.#networksMax = draw.oneOf(3, 4, 6, 9)
   }
@@ -129,6 +132,8 @@ export class Mix {
       this.#opening.push(...reshapeStory(draw), ...draw.list(0, 1, () => undoOfLastChange))
     if (this.#opening.length === 0 && hasSources(draw) && draw.chance(this.#sourceRate))
       this.#opening.push(...sourceStory(draw))
+    if (this.#opening.length === 0 && hasSpaceStories(draw) && draw.chance(this.#spaceRate))
+      this.#opening.push(...spaceStory(draw, undoOfLastChange))
     const command = draw.sensible(() => {
       const move = this.#opening.shift() ?? jobOf(draw, hasTimePassed) ?? this.#move(draw)
       if (typeof move === 'function') return move(draw)

@@ -27,12 +27,15 @@ type Preview = { readonly said: ReturnType<Ledger['plan']['preview']>; readonly 
 /** null if the request has no dry run, or may not reach its rule. */
 export function previewOf(
   ledger: Ledger,
-  { command, idempotency, principal }: Request,
+  { command, idempotency, principal, origin }: Request,
   timeMs: number,
 ): Preview | null {
   if (idempotency !== null || !hasPreview(command)) return null
   const nowMs = timeMs + (ledger.cluster()?.time?.addedMs ?? 0)
-  return { said: ledger.plan.preview(command, principal, nowMs), before: contentsOf(ledger) }
+  return {
+    said: ledger.plan.preview(command, principal, nowMs, origin),
+    before: contentsOf(ledger),
+  }
 }
 
 function hasPreview(command: Command): command is NetworkCommand {

@@ -102,7 +102,7 @@ function scopeOn(network: Network): Scope {
   return { kind: 'cidr', id: network.vrfId, cidr: formatCidr(network) }
 }
 
-function grantOn(network: Network): Scene {
+export function grantOn(network: Network): Scene {
   return draw => {
     const team = draw.chance(0.3) ? draw.pick(draw.reads.identities().teams()) : undefined
     return {

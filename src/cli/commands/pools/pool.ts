@@ -1,12 +1,22 @@
 // ipam pool: named pools of addresses that hand out aligned blocks.
 
-import { type Command, Option } from 'commander'
+import { Command, Option } from 'commander'
 import type { Api } from '../../../client/index.js'
-import type { ProcessIo } from '../../context.js'
-import { positiveNumber, wholeNumber } from '../../parse.js'
+import { type DryRunOptions, showDryRun, withDryRunOption } from '../../confirm.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
+import { named } from '../../named-argument.js'
+import { formatFields, show } from '../../output/output.js'
+import { positiveNumber, textOrNull, wholeNumber } from '../../parse.js'
+import { requireChange } from '../details.js'
 import { type PoolFamily, poolFamilyCommand } from './pool-family.js'
 
-const STRATEGIES = ['first', 'best', 'last', 'least_recently_released', 'sparse']
+const STRATEGIES = ['first', 'best', 'last', 'least_recently_released', 'sparse'] as const
+
+type EditOptions = DryRunOptions & {
+  readonly cidr?: string
+  readonly description?: string
+  readonly strategy?: (typeof STRATEGIES)[number]
+}
 
 /**
  * Configures the subcommands that all kinds of pool share. `creation`, `allocation` and `release` each add their
@@ -37,9 +47,7 @@ const addressPools: PoolFamily<Api.IpPool, Api.Block> = {
     command
       .argument('<cidr>', 'such as 10.100.0.0/16; an existing network becomes a pool')
       .option('-d, --description <text>')
-      .addOption(
-        new Option('--strategy <name>', 'how the next free block is chosen').choices(STRATEGIES),
-      )
+      .addOption(strategyOption())
     return ([cidr, options]) => {
       const { description, strategy } = options as { description?: string; strategy?: string }
       return {
@@ -70,5 +78,36 @@ const addressPools: PoolFamily<Api.IpPool, Api.Block> = {
 }
 
 export function poolCommand(io: ProcessIo): Command {
-  return poolFamilyCommand(addressPools, io)
+  return poolFamilyCommand(addressPools, io).addCommand(editCommand(io))
+}
+
+function editCommand(io: ProcessIo): Command {
+  const command = withClientOptions(new Command('edit'))
+    .description('enlarge a pool, or change its other settings')
+    .addArgument(named('<name>', 'pool', 'name of the pool'))
+    .option(
+      '--cidr <cidr>',
+      'larger CIDR that contains the current one; the new space must be free',
+    )
+    .option('-d, --description <text>')
+    .addOption(strategyOption())
+  return withDryRunOption(command).action(async (name: string, options: EditOptions) => {
+    const { client, output } = contextOf(command, io)
+    const { cidr, description, strategy } = options
+    const body = requireChange({ cidr, description: textOrNull(description), strategy })
+    const path = '/api/v1/ip-pools/{name}'
+    const request = { method: 'PATCH', path, params: { name }, body } as const
+    if (options.dryRun)
+      return showDryRun({ io, output }, async () => {
+        await client.preview(request)
+        const lines = [`This would change the pool ${name}:`, ...formatFields(body).split('\n')]
+        return { answer: { name, ...body }, lines }
+      })
+    const pool = await client.call(request)
+    await show(output, pool, () => `Pool ${name} changed: ${pool.cidr}.`)
+  })
+}
+
+function strategyOption(): Option {
+  return new Option('--strategy <name>', 'how the next free block is chosen').choices(STRATEGIES)
 }

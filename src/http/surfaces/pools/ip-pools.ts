@@ -12,6 +12,7 @@ import { ifMatchRevision } from '../../request/request-headers.js'
 import * as schemas from '../../resources/ip-pools.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { blockListSource, findIpPool, IP_POOLS_DOCS_TAG, IP_POOLS_PATH } from './ip-pool-lookup.js'
+import { submitPoolPatch } from './ip-pool-update.js'
 import { poolResourceWithAllocations } from './pool-resource.js'
 import { poolDetailJsonHead } from './schemas.js'
 
@@ -93,8 +94,9 @@ const updateIpPool = defineRoute({
   paths: [`${IP_POOLS_PATH}/:name`],
   id: 'updateIpPool',
   tag: IP_POOLS_DOCS_TAG,
-  summary: 'Change the description or the strategy of an IP pool',
+  summary: 'Enlarge an IP pool, or change its description or strategy',
   permission: 'update',
+  previewable: true,
   scoped: true,
   conditional: true,
   body: schemas.IpPoolPatch,
@@ -112,21 +114,8 @@ const updateIpPool = defineRoute({
   }),
   answers: { 200: { description: 'The updated pool.', schema: schemas.IpPool.schema } },
   handle: async (call, { body }) => {
-    const { description, strategy } = body
-    const { result, headers } = await submit(
-      call,
-      {
-        type: 'pool.update',
-        name: poolNameOf(call, 'ip'),
-        ifRevision: ifMatchRevision(call),
-        set: {
-          ...(description === undefined ? {} : { description }),
-          ...(strategy === undefined ? {} : { strategy }),
-        },
-      },
-      body,
-    )
-    return poolAnswer(expectResult(result, 'pool'), 200, headers)
+    const { pool, headers } = await submitPoolPatch(call, body)
+    return poolAnswer(pool, 200, headers)
   },
 })
 

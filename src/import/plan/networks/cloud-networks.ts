@@ -1,7 +1,13 @@
 // Protects the networks of an AWS or Azure listing. A listing may put each VPC into a VRF of its own, so the import
 // also reserves their CIDRs in the target VRF, where the next free subnet would otherwise be a live network.
 
-import { type Cidr, cidrContains, formatCidr, type Reservation } from '../../../ledger/index.js'
+import {
+  type Cidr,
+  CLOUD_REASON_PREFIX,
+  cidrContains,
+  formatCidr,
+  type Reservation,
+} from '../../../ledger/index.js'
 import { excerptOf } from '../../cells/field-limits.js'
 import { type Clause, clause } from '../../clauses/clause.js'
 import { CLOUD_PARTS_MAX, CLOUD_RESERVATIONS_MAX } from '../../limits.js'
@@ -15,7 +21,7 @@ import { cidrFrom, type NetworkPlanner } from './networks.js'
 import type { VrfPlanner } from './vrfs.js'
 
 /** Stored reservations are recognized by this text, so it must not change. */
-const REASON_PREFIX = 'In use by the cloud network in the VRF '
+const REASON_PREFIX = `${CLOUD_REASON_PREFIX}in the VRF `
 
 export type CloudNetwork = {
   readonly row: ItemRow
@@ -117,17 +123,15 @@ export function cloudNameOf({ cidr, cloud }: NetworkItem): string {
   return id === undefined ? cidr : `${cidr} (${excerptOf(id)})`
 }
 
-const SOURCE_REASON_PREFIX = 'In use by the cloud network '
-
 /** Whether a source has made the reservation for a free part of a refused VPC. */
 export function isReservedForCloud(reason: string | null): boolean {
-  return reason?.startsWith(SOURCE_REASON_PREFIX) ?? false
+  return reason?.startsWith(CLOUD_REASON_PREFIX) ?? false
 }
 
 function reservationOf(network: NetworkItem, part: Cidr): ReservedCidrItem {
   const description =
     network.cloudVrf === undefined
-      ? `${SOURCE_REASON_PREFIX}${cloudNameOf(network)}`
+      ? `${CLOUD_REASON_PREFIX}${cloudNameOf(network)}`
       : `${REASON_PREFIX}${network.vrf}`
   return { type: 'reserved-cidr', vrf: null, cidr: formatCidr(part), description }
 }

@@ -56,7 +56,7 @@ export function actAs(context: CommandContext, principal: Principal | null): voi
 }
 
 /** Adds the signed-in user's id, because names can be reused and ids cannot. */
-export function originOf({ origin, principal }: Request): Origin {
+export function originOf({ origin, principal }: Pick<Request, 'origin' | 'principal'>): Origin {
   const { actor, clientAddress, userAgent } = origin
   return principal === null ? origin : { actor, clientAddress, userAgent, userId: principal.userId }
 }

@@ -103,7 +103,7 @@ function uidFromHistory({ changesMade, revision }: CommandContext): string {
 }
 
 /** Unlike the place in history, the id does not depend on how many other things a merge has moved. */
-function uidFromNextId({ rows }: CommandContext): string {
+export function uidFromNextId({ rows }: CommandContext): string {
   return `00000000-0001-4000-8000-${hex(rows.lastId('reservation') + 1, 12)}`
 }
 

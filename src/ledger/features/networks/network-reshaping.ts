@@ -11,11 +11,14 @@ import { addressBits } from '../../space/address/family.js'
 import { type Cidr, cidrContains, networkRange, rangeContains } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import { relatedNetworksOf } from '../../space/networks/tree-queries.js'
+import type { CarryRequest } from './carry/zones-and-grants.js'
 import { withMergedFields } from './merged-fields.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
+import { isResizablePool, preparePoolResize } from './pool-resizing.js'
 import { SPLIT_PARTS_MAX } from './reshape-commands.js'
+import { overlappingNetworkRefusal } from './reshape-contents.js'
 import { keepingRequests, mergedHolders } from './reshape-holders.js'
-import { overlappingNetworkRefusal, prepareReshaping } from './reshape-networks.js'
+import { prepareReshaping } from './reshape-networks.js'
 
 export function resizeNetwork(
   context: CommandContext,
@@ -51,7 +54,12 @@ export function prepareResize(
   if (!cidrContains(cidr, network) && !cidrContains(network, cidr))
     return invalid('cidr', command.cidr, `must contain ${formatCidr(network)}, or lie in it`)
   if (cidr.prefixLength === network.prefixLength) return unchanged(context, network)
-  return prepare(context, [node], [{ ...network, ...cidr }], command, firstNetworkResult)
+  const target = { ...network, ...cidr }
+  const prepareWith = (request: CarryRequest): Prepared | Refused =>
+    prepare(context, [node], [target], request, firstNetworkResult)
+  return isResizablePool(context, network)
+    ? preparePoolResize(context, node, target, command, prepareWith)
+    : prepareWith(command)
 }
 
 export function prepareSplit(

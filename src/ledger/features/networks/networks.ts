@@ -7,7 +7,11 @@ import { checkHoldHours, checkRevision } from '../../core/checks.js'
 import { endKept, isKept } from '../../core/claims/import-reservations.js'
 import { DELETED_WITH_NETWORK, endingWithNetwork } from '../../core/claims/network-reservations.js'
 import type { Reservation } from '../../core/claims/reservation.js'
-import { endReservationAsCancelled, giveWayToGateway } from '../../core/claims/reservation-life.js'
+import {
+  endReservationAsCancelled,
+  freeReserved,
+  giveWayToGateway,
+} from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, type Refused, refuse } from '../../core/decision.js'
@@ -27,11 +31,14 @@ import { type KeptLabels, planLabelsAfterDeletion } from './kept-labels.js'
 import { type NetboxChanges, withNetboxChanges } from './netbox-fields.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
 import { type PassingHolds, passHoldsOn, planHolds } from './passing-holds.js'
+import { convertToNetwork, reservationToTakeOver } from './reserved-networks.js'
 /** A validated new network and what it will adopt. */
 export type NetworkPlan = VrfCidr & {
   readonly adoption: Adoption
   /** The reservation of nobody's at its gateway. */
   readonly router?: Reservation
+  /** The caller's reservation in which the network lies. */
+  readonly takenOver?: Reservation
 }
 type NetworkFacts = Pick<
   Network,
@@ -56,6 +63,17 @@ export function planNetwork(
   return (parent === null ? checkRootsMayMeet(context, site) : null) ?? { ...site, adoption }
 }
 
+/** Like `planNetwork`, for a request that may take over the caller's own reservation. */
+export function planRequestedNetwork(
+  context: CommandContext,
+  site: VrfCidr,
+  gateway: bigint | null,
+): NetworkPlan | Refused {
+  const takenOver = reservationToTakeOver(context, site)
+  const plan = planNetwork(context, site, gateway, takenOver)
+  return isFailure(plan) || takenOver === null ? plan : { ...plan, takenOver }
+}
+
 export function makeNetwork(
   context: CommandContext,
   plan: NetworkPlan,
@@ -63,10 +81,12 @@ export function makeNetwork(
 ): Network {
   if (plan.router !== undefined) giveWayToGateway(context, plan.router)
   endKept(context, plan.adoption.displaced)
+  if (plan.takenOver !== undefined) freeReserved(context, plan.takenOver)
   const network = { ...plannedNetwork(context, plan, facts), id: context.rows.nextId('network') }
   context.rows.networks.save(network)
   context.record('network.created', 'network', network.id, null, imageOf(Network, network))
   adopt(context, network, plan.adoption)
+  if (plan.takenOver !== undefined) convertToNetwork(context, plan.takenOver, network)
   return network
 }
 

@@ -5,7 +5,7 @@ import type { LabelKey } from '../../space/networks/tag-forms.js'
 import type { CarriedKind, CarryObstacle } from './carry/zones-and-grants.js'
 
 export type ReshapeRefusal =
-  /** The range of a pool or region cannot change. */
+  /** A region cannot be reshaped, and a pool can only be resized. */
   | {
       readonly code: 'network-fixed'
       readonly id: number

@@ -17,7 +17,7 @@ const leavesZones = since(ZONES_FOLLOW_VERSION, optional(flag))
 export const reshapeCommands = {
   /**
    * The new CIDR must contain the old one or be inside it. A network that grows takes over its parent's
-   * allocations in the new range.
+   * allocations in the new range, but a pool grows only into free space.
    */
   'network.resize': command(190, 7, 'update', { ...target, cidr: text, carry, leavesZones }).asStep(
     9,

@@ -170,15 +170,21 @@ function placeStretches(
       const head: AddressRange = rest.count > 1 ? { first: rest.first, last: rest.first } : rest
       const isPreferred = areDisjoint || plan?.target.id === rest.networkId
       if (plan === undefined || !isPreferred || !rangeContains(usable, head)) {
-        plan = planFor(rest.networkId, target => rangeContains(usableRange(target), head))
+        plan = planFor(rest.networkId, target => rangeContains(roomFor(stretch, target), head))
         if (plan === undefined) return rest
         usable = usableRange(plan.target)
       }
-      const [taken, left] = cutAfter(rest, usable.last)
+      const room = plan.target.pool === null ? usable : roomFor(stretch, plan.target)
+      const [taken, left] = cutAfter(rest, room.last)
       plan.stretches.push(taken)
       rest = left
     }
   return null
+}
+
+/** Only the blocks of a pool may include the first and last address of their network. */
+function roomFor({ kind }: ClaimStretch, target: TargetNetwork): AddressRange {
+  return kind === 'block' && target.pool !== null ? networkRange(target) : usableRange(target)
 }
 
 /** Refuses overlapping claims, which arise when a block and the allocations inside it end up in one network. */
@@ -233,6 +239,11 @@ function occupiedBlockOf({
 
 export function byFirstAddress(a: AddressRange, b: AddressRange): number {
   return a.first < b.first ? -1 : a.first > b.first ? 1 : 0
+}
+
+export function overlappingNetworkRefusal(target: Network, network: Network): Refused {
+  const obstacle = { networkId: network.id, network: formatCidr(network) }
+  return refuse({ code: 'network-in-the-way', cidr: formatCidr(target), ...obstacle })
 }
 
 function claimInTheWay(target: TargetNetwork, claim: Allocation): Refused {

@@ -20,6 +20,7 @@ import type { ClaimStretch } from '../../core/ports.js'
 import { READS_MAX, readsSpent, spendReads } from '../../core/read-budget.js'
 import {
   CARRY_VERSION,
+  POOL_RESIZE_VERSION,
   PROMISE_VERSION,
   REVERSAL_VERSION,
 } from '../../declarations/command-versions.js'
@@ -46,12 +47,14 @@ import { checkNoNameVanishes } from './impact/names.js'
 import { planLabelsAfterReshaping } from './kept-labels.js'
 import { effectsOf, type Prepared } from './network-effects.js'
 import { enclosingBlockStateOf, fieldsMissingFromImage } from './networks.js'
+import { checkPoolAdoptsNothing, isResizablePool } from './pool-resizing.js'
 import {
   checkBlocksEmpty,
   distribute,
   losingGateways,
   mayReserve,
   mustMove,
+  overlappingNetworkRefusal,
   type TargetNetwork,
   type TargetPlan,
 } from './reshape-contents.js'
@@ -76,7 +79,8 @@ export function prepareReshaping(
   // A region that only takes the addresses of a deleted network keeps its CIDR.
   const heirId = asked === null ? wanted[0]?.id : null
   const fixed = before.find(({ id, pool, region }) => pool !== null || (region && id !== heirId))
-  if (fixed !== undefined) return networkFixed(fixed)
+  if (fixed !== undefined && !(isResize(before, wanted) && isResizablePool(context, fixed)))
+    return networkFixed(context, fixed)
   // A network that a person reshapes is no longer the one that its import source lists. The parent of a deleted
   // network stays as it is.
   const endsOwnership = asked !== null && context.sourceId === null
@@ -137,6 +141,10 @@ export function prepareReshaping(
   }
 }
 
+function isResize(sources: readonly Network[], targets: readonly TargetNetwork[]): boolean {
+  return sources.length === 1 && targets.length === 1 && sources[0]?.vrfId === targets[0]?.vrfId
+}
+
 /** Gives each target its contents. */
 function planTargets(
   context: CommandContext,
@@ -164,6 +172,8 @@ function planTargets(
   for (const target of targets) {
     const found = adoptionOf(context, sources, targets, target)
     if (isFailure(found)) return found
+    const occupied = target.pool === null ? null : checkPoolAdoptsNothing(target, found)
+    if (occupied !== null) return occupied
     const isArriving = !vrfIds.has(target.vrfId)
     const inTheWay = isArriving ? found.reservations.filter(isKept) : []
     const adoption = displacing(found, plans.length === 0 ? [...inTheWay, ...homeless] : inTheWay)
@@ -266,9 +276,10 @@ function checkNoNetworkBetween(
   return null
 }
 
-/** The refusal for a pool or region, whose CIDR and VRF cannot change. */
-function networkFixed({ id, pool, ...network }: Network): Refused {
-  const facet = pool === null ? 'region' : 'pool'
+/** The refusal for a region, whose CIDR and VRF cannot change, or for a pool, which can only be resized. */
+function networkFixed({ version }: CommandContext, { id, pool, ...network }: Network): Refused {
+  const isRegion = pool === null || (network.region !== null && version >= POOL_RESIZE_VERSION)
+  const facet = isRegion ? 'region' : 'pool'
   return refuse({ code: 'network-fixed', id, cidr: formatCidr(network), facet })
 }
 
@@ -354,11 +365,6 @@ function adoptionOf(
     gateway: gatewayOf(target),
     converting: null,
   })
-}
-
-export function overlappingNetworkRefusal(target: Network, network: Network): Refused {
-  const obstacle = { networkId: network.id, network: formatCidr(network) }
-  return refuse({ code: 'network-in-the-way', cidr: formatCidr(target), ...obstacle })
 }
 
 /** In another VRF, host names fall into other zones. @returns the ids of the claims that are not published there */

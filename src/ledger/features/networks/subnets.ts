@@ -32,7 +32,7 @@ import { keepFormerGateway } from './former-gateways.js'
 import { gatewayTextIn } from './gateway-ends.js'
 import { type NetboxChanges, readNetboxChanges } from './netbox-fields.js'
 import { type Prepared, written } from './network-effects.js'
-import { makeNetwork, type NetworkPlan, planNetwork, saveNetwork } from './networks.js'
+import { makeNetwork, type NetworkPlan, planRequestedNetwork, saveNetwork } from './networks.js'
 import { VLAN_ID_MAX, withVlan } from './vlan-links.js'
 
 /** In code points. */
@@ -234,10 +234,10 @@ export function planSubnet(
 ): NetworkPlan | Refused {
   const { vrfId, cidr } = site
   if (gateway === null || isExternalLinkLocal(context, cidr, gateway))
-    return planNetwork(context, site, null)
+    return planRequestedNetwork(context, site, null)
   const gatewayRefusal = checkAddressInNetwork(context, { id: 0, vrfId, ...cidr }, gateway)
   if (gatewayRefusal !== null) return gatewayRefusal
-  const plan = planNetwork(context, site, gateway.value)
+  const plan = planRequestedNetwork(context, site, gateway.value)
   if (isFailure(plan)) return plan
   const { value } = gateway
   // `adoption` is what the new network would take over from the space around it.

@@ -32,7 +32,7 @@ import {
   holdsLeaving,
   makeNetwork,
   networkInUse,
-  planNetwork,
+  planRequestedNetwork,
   writeKeptLabels,
 } from '../networks/networks.js'
 import { planGrantCuts, writeGrantCuts } from '../teams/grant-cuts.js'
@@ -63,7 +63,7 @@ export function createPool(context: CommandContext, command: Command<'pool.creat
   const { exact } = context.space.locate(location.vrfId, cidr)
   if (exact !== null)
     return checkDhcpOff(exact) ?? checkPoolable(exact) ?? addPool(context, exact.network, command)
-  const plan = planNetwork(context, location, null)
+  const plan = planRequestedNetwork(context, location, null)
   if (isFailure(plan)) return plan
   const [range] = plan.adoption.ranges
   if (range !== undefined) return rangeInTheWay(`the pool ${formatCidr(cidr)}`, range)

@@ -66,9 +66,14 @@ function outsideHistory(rows: LedgerRows, range: PruneScanRange): PruneScanRange
  * erases its last release anyway.
  */
 function isNeededByPool({ rows, space }: Stores, claim: EndedAllocation): boolean {
-  const placement = space.node(claim.networkId)?.choice
-  if (placement?.strategy !== 'least_recently_released') return false
-  const { networkId, first, last } = claim
+  const { networkId } = claim
+  const node = space.node(networkId)
+  const placement = node?.choice
+  if (node === null || placement?.strategy !== 'least_recently_released') return false
+  // The pool may have shrunk since the claim ended.
+  const inPool = overlap(claim, node.range)
+  if (inPool === null) return false
+  const { first, last } = inPool
   const claims = rows.claimsIn(networkId, first, last, CLAIMS_SCANNED_MAX + 1)
   if (claims.length > CLAIMS_SCANNED_MAX) return true
   const blocks = claims.filter(({ kind, status }) => kind === 'block' && status === 'allocated')

@@ -1,6 +1,8 @@
 // Which free aligned block a pool hands out next, by its placement strategy.
 import type { PlacementStrategy } from '../../core/entities.js'
+import type { AddressRange } from '../address/range.js'
 import type { FreeSpace } from './free-space.js'
+import { overlap } from './intervals.js'
 
 /**
  * A pool's placement strategy, kept alongside its free space.
@@ -37,4 +39,15 @@ export type EndedClaim = {
   readonly revision: number
   readonly first: bigint
   readonly last: bigint
+}
+
+/** The parts of the claims that lie in the range. A pool that has shrunk also has ended claims outside its range. */
+export function* endedWithin(
+  claims: Iterable<EndedClaim>,
+  range: AddressRange,
+): Generator<EndedClaim> {
+  for (const claim of claims) {
+    const part = overlap(claim, range)
+    if (part !== null) yield { ...claim, ...part }
+  }
 }

@@ -4,6 +4,7 @@ import { assert } from '../../../lib/index.js'
 import type { Network, PendingPoolDeletion } from '../../core/entities.js'
 import type { LedgerImage } from '../../core/ports.js'
 import { networkRange } from '../address/range.js'
+import { endedWithin } from '../free-space/block-choice.js'
 import { LoadBatchCounter } from '../load-batch-counter.js'
 import type { AddressSpace } from './address-space.js'
 import type { NetworkNode } from './network-node.js'
@@ -86,10 +87,10 @@ export function* loadAddressSpace(
  * The released and expired claims that the pool's strategy needs. The caller replays them one at a time, as there may
  * be many and each is costly.
  */
-function endedClaimsFor({ network }: NetworkNode, image: Pick<LedgerImage, 'endedClaims'>) {
+function endedClaimsFor({ network, range }: NetworkNode, image: Pick<LedgerImage, 'endedClaims'>) {
   const { id, pool } = network
   return pool?.strategy === 'least_recently_released'
-    ? image.endedClaims(id, pool.strategyRevision)
+    ? endedWithin(image.endedClaims(id, pool.strategyRevision), range)
     : []
 }
 

@@ -46,6 +46,8 @@ export function undoReservation(
       { command: { type: 'reservation.update', id, ifRevision: revision, set }, frees: false },
     ]
   }
+  // A transaction with several networks in one reservation has both made and converted the parts in between.
+  if (before === null && after?.made_network_id !== undefined) return []
   const image = after ?? before
   // It must not return as somebody's own, which would last for good. The next scan reserves the address again.
   if (image?.discovered) return after?.status === 'active' ? SCANS_DECIDE : []

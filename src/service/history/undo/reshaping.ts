@@ -15,6 +15,7 @@ import type { Reads } from '../../../store/index.js'
 import { occupantPages } from '../../addresses/addresses.js'
 import { Refused, ServiceRefused } from '../../refusals.js'
 import { createdKindOf, inRemovalOrder } from './creations.js'
+import { undoDefinition } from './definitions.js'
 import { aroundShrinking } from './dhcp.js'
 import { changedFields, SOURCE_FIELDS, undoNetworkEdit, wasMarkedByImport } from './edits.js'
 import { undoGrant } from './grants.js'
@@ -149,7 +150,7 @@ function undoSplit(
   return [...checks, merge]
 }
 
-/** One request may resize, move and edit a network. */
+/** One request may resize, move and edit a network, or resize and edit a pool. */
 function undoResizeAndMove(
   reads: Reads,
   change: NetChange,
@@ -158,7 +159,9 @@ function undoResizeAndMove(
   const { id, revision, before, after } = change
   const [cidr, vrfId] = [String(before?.cidr), Number(before?.vrf_id)]
   const marks = Object.fromEntries(SOURCE_FIELDS.map(field => [field, before?.[field] ?? null]))
-  const edits = undoNetworkEdit({ ...change, after: { ...after, ...marks, cidr, vrf_id: vrfId } })
+  const edit = { ...change, after: { ...after, ...marks, cidr, vrf_id: vrfId } }
+  const poolEdit = undoDefinition(edit)
+  const edits = poolEdit === null ? undoNetworkEdit(edit) : [poolEdit]
   if (typeof edits === 'string') throw notUndoable(edits)
   const target = { id, ifRevision: revision }
   const opposites: Opposite[] = differs(change, 'cidr')
@@ -175,7 +178,7 @@ function undoResizeAndMove(
   }
   for (const command of opposites) checkAdoptsNothing(reads, command, revision)
   const steps = [
-    ...edits.filter(edit => 'set' in edit && Object.keys(edit.set).length > 0),
+    ...edits.filter(step => 'set' in step && Object.keys(step.set).length > 0),
     ...opposites,
   ]
   // The network is edited while it is large, so that both gateways fit, and moved while it is small.

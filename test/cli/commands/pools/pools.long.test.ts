@@ -27,6 +27,10 @@ t.test('an address pool is created, used and deleted', async t => {
   t.match(await cli('pool', 'list', 'dc1 / links'), {
     out: /BLOCK +OWNER.*\n10\.100\.0\.0\/30 +router-1 .*uplink/,
   })
+  t.match(await cli('pool', 'edit', 'dc1 / links', '--cidr', '10.100.0.0/23'), {
+    code: 0,
+    out: 'Pool dc1 / links changed: 10.100.0.0/23.\n',
+  })
   t.match(await cli('pool', 'show', 'dc1 / links'), { code: 0, out: /blocks: +1\n/ })
   t.match(await cli('pool', 'release', 'dc1 / links', '10.100.0.0/30'), {
     code: 0,

@@ -112,9 +112,9 @@ t.test('a split or resize that would strand a range or a gateway is refused', t 
   world.result(allocate(1, { first: '10.0.0.120', last: '10.0.0.130' }))
   t.match(world.refusal(split(1, 25)), { code: 'left-outside', what: '10.0.0.120-10.0.0.130' })
   t.match(world.refusal(resize(2, '10.0.1.128/25')), { code: 'left-outside', what: '10.0.1.1' })
-  // A pool cannot be resized.
+  // A pool cannot be split.
   world.result(pool('blocks', '10.5.0.0/16'))
-  t.match(world.refusal(resize(3, '10.4.0.0/15')), { code: 'network-fixed', facet: 'pool' })
+  t.match(world.refusal(split(3, 17)), { code: 'network-fixed', facet: 'pool' })
   checkAfterRestart(t, world, 'nothing was done')
   t.end()
 })

@@ -23,12 +23,18 @@ export function effectsOf(changes: readonly Change[]): Effect[] {
  */
 export function sourcesOf(effect: Effect, changes: readonly Change[]): Image[] {
   const { entity, entityId, before, after } = effect
-  if (before !== null) return [before]
+  // A merged network also has the fields of the networks that it replaces.
+  const merged = changes.flatMap(({ action, before: old }) =>
+    entity === 'network' && action === 'network.deleted' && old !== null ? [old] : [],
+  )
+  if (before !== null) return [before, ...merged]
   return changes.flatMap(other => {
     const old = ifInUse(other.before)
     if (old === null) return []
     if (other.entity === 'network')
       return entity === 'network' && old.cidr !== other.after?.cidr ? [old] : []
+    // What a new network does not cover of a reservation is reserved again.
+    if (entity === 'reservation') return other.after?.made_network_id === undefined ? [] : [old]
     if (entity !== 'allocation') return []
     if (other.entity === 'reservation') return other.after?.allocation_id === entityId ? [old] : []
     if (other.entity !== 'allocation' || ifInUse(other.after) !== null) return []

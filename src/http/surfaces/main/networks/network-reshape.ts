@@ -76,7 +76,7 @@ const resizeNetwork = defineRoute({
   id: 'resizeNetwork',
   tag,
   summary: 'Make a network larger or smaller',
-  description: `The new CIDR must contain the old one or lie within it. A network that grows takes over its parent's entries in that range. ${refusalNote}`,
+  description: `The new CIDR must contain the old one or lie within it. A network that grows takes over its parent's entries in that range, but an IP pool grows only into free space, and takes its grants along. ${refusalNote}`,
   permission: 'update',
   scoped: true,
   conditional: true,

@@ -42,10 +42,15 @@ export const Reservation = view<Row, Call>('IpamReservation', {
     Type.String({ nullable: true, description: 'What it was converted to.' }),
     (row, call) =>
       isRegionSized(row)
-        ? uuidOrNull(call, 'region', row.madeNetworkId)
+        ? uuidOrNull(call, 'region', regionIdOf(call, row.madeNetworkId))
         : uuidOrNull(call, 'host', row.allocationId),
   ],
 })
+
+/** The holder may also have created a network that is not a region. */
+function regionIdOf({ view }: Call, networkId: number | null): number | null {
+  return networkId !== null && view.reads.network(networkId)?.region === null ? null : networkId
+}
 
 function uuidOrNull(call: Call, kind: 'region' | 'host', id: number | null): string | null {
   return id === null ? null : uuidOf(call, kind, id)

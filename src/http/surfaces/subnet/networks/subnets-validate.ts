@@ -40,11 +40,12 @@ export const validateSubnet = defineRoute({
 
 /** Why POST /api/subnets would refuse this body; null if it would not. */
 function objectionTo(
-  { view }: Call,
+  { view, access, caller }: Call,
   body: Parameters<typeof createSubnetCommand>[0],
 ): LocalizedText | null {
   try {
-    const refusal = view.reads.plan.subnetRefusal(createSubnetCommand(body))
+    const command = createSubnetCommand(body)
+    const refusal = view.reads.plan.subnetRefusal(command, access.actor, caller?.user.id)
     if (refusal === null) return null
     if (refusal.code === 'subnet-exists') return subnetExistsMessage
     return {
