@@ -41,7 +41,10 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
             range_end: numberOrText(readField('range_end')),
           }),
           ...(isVlanPool && { admin_value: readField('admin_value') || null }),
-          ...(family === 'ip' && { strategy: readField('strategy') as Strategy }),
+          ...(family === 'ip' && {
+            cidr: readField('cidr'),
+            strategy: readField('strategy') as Strategy,
+          }),
         })}
         save={(changes, { ifMatch }) => changePool({ family, name }, changes, ifMatch)}
         onDone={onClose}
@@ -79,6 +82,15 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
                 label={t('layer2Domain')}
                 description={t('layer2DomainHint')}
                 defaultValue={opened.admin_value ?? ''}
+              />
+            )}
+            {'cidr' in opened && (
+              <Field
+                name="cidr"
+                label={t('network')}
+                defaultValue={opened.cidr}
+                required
+                classNames={{ input: 'mono' }}
               />
             )}
             {'cidr' in opened && (

@@ -142,6 +142,7 @@ export async function release(family: 'ip' | 'number', name: string, value: stri
 
 export type PoolFields = {
   readonly description: string | null
+  readonly cidr?: string
   readonly strategy?: Strategy
   readonly admin_value?: string | null
   readonly range_start?: number | string

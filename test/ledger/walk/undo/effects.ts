@@ -1,5 +1,6 @@
 // What a log entry did to each object, read from the changes that it recorded.
 import type { Change, CustomFields, Image } from '../../../../src/ledger/index.js'
+import { endsOf, isWithin } from '../scope-judge.js'
 
 /** An image is null if the object did not exist or was not in use, so a restore looks like a creation. */
 export type Effect = Pick<Change, 'entity' | 'entityId' | 'action' | 'before' | 'after'>
@@ -24,9 +25,11 @@ export function effectsOf(changes: readonly Change[]): Effect[] {
 export function sourcesOf(effect: Effect, changes: readonly Change[]): Image[] {
   const { entity, entityId, before, after } = effect
   // A merged network also has the fields of the networks that it replaces.
-  const merged = changes.flatMap(({ action, before: old }) =>
-    entity === 'network' && action === 'network.deleted' && old !== null ? [old] : [],
-  )
+  const hasGrown = entity === 'network' && after !== null && after.cidr !== before?.cidr
+  const merged = changes.flatMap(({ action, before: old }) => {
+    if (!hasGrown || action !== 'network.deleted' || old === null) return []
+    return isWithin(endsOf(String(old.cidr)), endsOf(String(after.cidr))) ? [old] : []
+  })
   if (before !== null) return [before, ...merged]
   return changes.flatMap(other => {
     const old = ifInUse(other.before)

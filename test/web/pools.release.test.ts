@@ -1,4 +1,4 @@
-// Tests a pool of VNIs in the console, from its creation to its growth, in a real browser against a real node.
+// Tests pools of VNIs and the growth of pools in the console, in a real browser against a real node.
 import { t } from '../support/tap.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
@@ -30,4 +30,15 @@ t.test('a pool of VNIs is created, filled and enlarged', { skip: noBrowser }, as
   t.has(await world.get('api/v1/number-pools/fabric/allocations'), [
     { kind: 'vni', value: '10000', name: 'servers' },
   ])
+})
+
+t.test('a pool of addresses is enlarged', { skip: noBrowser }, async t => {
+  const world = await BrowserFixture.start(t)
+  await world.post('api/v1/ip-pools', { name: 'links', pool_type: 'ipv4', cidr: '10.100.0.0/24' })
+  const page = await world.openAs(t, 'admin', 'pools/ip/links')
+  await page.getByRole('button', { name: 'Edit', exact: true }).click()
+  await page.getByLabel('Network', { exact: true }).fill('10.100.0.0/23')
+  await page.getByRole('button', { name: 'Save', exact: true }).click()
+  await page.getByText('links has 512 left.').waitFor()
+  t.has(await world.get('api/v1/ip-pools/links'), { cidr: '10.100.0.0/23' })
 })
