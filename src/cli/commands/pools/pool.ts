@@ -6,7 +6,7 @@ import { type DryRunOptions, showDryRun, withDryRunOption } from '../../confirm.
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { named } from '../../named-argument.js'
 import { formatFields, show } from '../../output/output.js'
-import { positiveNumber, textOrNull, wholeNumber } from '../../parse.js'
+import { prefixLength as parsePrefixLength, positiveNumber, textOrNull } from '../../parse.js'
 import { requireChange } from '../details.js'
 import { type PoolFamily, poolFamilyCommand } from './pool-family.js'
 
@@ -60,7 +60,7 @@ const addressPools: PoolFamily<Api.IpPool, Api.Block> = {
   },
   allocation: command => {
     command
-      .argument('<prefix-length>', 'such as 30', wholeNumber)
+      .argument('<prefix-length>', 'such as 30', parsePrefixLength)
       .option(
         '-T, --ttl-hours <n>',
         'release the block automatically after this many hours',
