@@ -22,7 +22,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     foundAt: 24,
     finding: /network\.created gave the caller/,
     module: 'src/ledger/features/restoring/bring-back',
-    edits: [{ find: 'touches: networkTouches,', replace: '' }],
+    edits: [{ find: 'network: { touches: networkTouches,', replace: 'network: {' }],
   },
   {
     name: 'end-an-allocation-without-the-shared-check',
