@@ -45,7 +45,7 @@ export function errorsPage(statuses: Statuses): string[] {
     ...officeSection(statuses),
     ...ipamSection(statuses),
     '## The NetBox API',
-    'As in NetBox, errors have no code. The body is either `{"detail": "…"}` or a set of messages by field. If the request was a list, the body has one entry for each item. Authentication failures return 403 instead of 401. pynetbox interprets any 409 on a POST as "no space left", so 409 is used only for that case and for deleting an object that is in use. Most other conflicts return 400. [The NetBox API page](../integrate/netbox.md#what-differs) lists what NetBox accepts and this server refuses.',
+    'As in NetBox, errors have no code. The body is either `{"detail": "…"}` or a set of messages by field. If the request was a list, the body has one entry for each item. Authentication failures return 403 instead of 401. pynetbox interprets any 409 on a POST as "no space left", so 409 is used only for that case and for deleting an object that is in use. Most other conflicts return 400. [The NetBox API page](netbox.md#refused-requests) lists what NetBox accepts and this server refuses.',
   ]
 }
 

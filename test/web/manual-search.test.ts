@@ -78,6 +78,16 @@ const TASKS: readonly (readonly [words: string, ...pages: string[]])[] = [
   ['kuberntes', 'operate/kubernetes'],
   ['--carry', 'use/networks'],
   ['IPAM_RAFT_TAIL_ENTRIES', 'reference/options'],
+  ['sso oidc login', 'operate/single-sign-on'],
+  ['dhcp reservation mac', 'use/dhcp-hosts'],
+  ['vxlan vni', 'use/vlans'],
+  ['replace failed node', 'operate/cluster'],
+  ['prometheus metrics', 'operate/monitoring'],
+  ['create api token', 'operate/users'],
+  ['migrate netbox', 'use/migrate-netbox'],
+  ['lost quorum', 'operate/recover'],
+  ['export excel', 'use/export'],
+  ['ping scan subnet', 'use/discovery'],
   ['error codes', 'reference/errors'],
 ]
 

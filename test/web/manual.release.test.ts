@@ -48,7 +48,8 @@ t.test('the manual', { skip: noBrowser }, async t => {
   await page.waitForURL(/operate\/split-brain\.html/)
   t.same(await accessibilityViolations(page), [])
 
-  await page.goto(`${manual}/docs/operate/upgrade.md#is-a-node-damaged`)
+  const movedAnchor = 'is-a-node-damaged'
+  await page.goto(`${manual}/docs/operate/upgrade.md#${movedAnchor}`)
   await page.waitForURL(/operate\/recover\.html#repair/)
 
   await page.setViewportSize({ width: 360, height: 740 })
