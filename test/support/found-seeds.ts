@@ -29,6 +29,8 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
   simulator: [
     // The model made the user who first set a network's gateway the creator of its subnet.
     645618884,
+    // A removal that arrived during an election was refused before the new leader had heard from its followers.
+    217166477,
   ],
   kill: [],
   stall: [],

@@ -11,16 +11,23 @@ export function pause(clock: Access['service']['internal']['clock']): Promise<vo
   return new Promise(resolve => clock.after(POLL_MS, resolve))
 }
 
-/** A new leader has not yet heard from its followers, so this waits briefly for a view that `isEnough`. */
+/**
+ * A new leader has not yet heard from its followers, so this waits briefly for a view that `isEnough`. The wait counts
+ * from each leader's first answer, because the election before it may take any time.
+ */
 export async function leaderViewAfterContact(
   { service, timeoutMs }: Access,
   isEnough: (view: LeaderView) => boolean,
 ): Promise<LeaderView> {
   const { clock } = service.internal
-  const untilMs = clock.monotonicMs() + Math.min(peerTimeoutMs(service, HEARD_WITHIN_MS), timeoutMs)
+  const deadlineMs = clock.monotonicMs() + timeoutMs
+  let wait: { readonly term: number; readonly untilMs: number } | undefined
   for (;;) {
     const view = await service.leaderView(timeoutMs)
-    if (isEnough(view) || clock.monotonicMs() >= untilMs) return view
+    const nowMs = clock.monotonicMs()
+    if (wait?.term !== view.term)
+      wait = { term: view.term, untilMs: nowMs + peerTimeoutMs(service, HEARD_WITHIN_MS) }
+    if (isEnough(view) || nowMs >= Math.min(wait.untilMs, deadlineMs)) return view
     await pause(clock)
   }
 }
