@@ -54,6 +54,7 @@ export const PREVIEWS: ReadonlySet<string> = new Set([
   'country.delete',
   'region.retire',
   'member.remove',
+  'member.set-voting',
 ] satisfies Command['type'][])
 
 /** Whether a copy of the state for the command's preview needs the rows that have ended, which can be most of it. */

@@ -87,3 +87,19 @@ t.test('a dry run has the refusal or the warnings of a change, and requests noth
   t.has(await harness.call('DELETE', `/dry-run${NODES}/3`), { json: { reason: 'quorum-at-risk' } })
   t.strictSame(members(), before)
 })
+
+t.test("a dry run has the ledger's refusals", async t => {
+  const harness = await start(t)
+  configure(harness, [1, 2, 3])
+  const expectRefusal = async (path: string, reason: string): Promise<void> => {
+    for (const prefix of ['/dry-run', ''])
+      t.has(await harness.call('POST', `${prefix}${NODES}/${path}`), { json: { reason } }, path)
+  }
+  harness.gateway.apply({ type: 'member.remove', nodeId: 3 })
+  for (const action of ['promote', 'demote']) {
+    await expectRefusal(`9/${action}`, 'member-not-found')
+    await expectRefusal(`3/${action}`, 'member-change-under-way')
+  }
+  harness.gateway.apply({ type: 'member.set-voting', nodeId: 2, voting: false, forced: false })
+  await expectRefusal('1/demote?force=true', 'no-voter-left')
+})

@@ -1,7 +1,7 @@
 // The routes that promote a non-voting node and demote a voter.
 
 import { Type } from '@sinclair/typebox'
-import { shouldVote } from '../../../../ledger/index.js'
+import { type Member, shouldVote } from '../../../../ledger/index.js'
 import { becauseIt } from '../../../../lib/index.js'
 import {
   awaitVoting,
@@ -12,7 +12,6 @@ import {
 import { invalidValueError } from '../../../answer/api-error.js'
 import type { Call } from '../../../call.js'
 import { submit } from '../../../commands/submit.js'
-import { DRY_RUN_ANSWER } from '../../../dry-run.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { ErrorBody } from '../schemas.js'
 import { requireCluster } from './cluster.js'
@@ -35,7 +34,7 @@ const promoteNode = defineRoute({
     'Returns when the node has caught up and votes. After a timeout the promotion stays pending; demoting the node cancels it. A result of two voters gives the warning `two-voters`.',
   permission: 'admin',
   guarded: true,
-  previewable: 'answers',
+  previewable: true,
   query: forceQuery(
     'Accept the request even if the node does not answer. It still votes only after it has caught up.',
   ),
@@ -53,7 +52,7 @@ const demoteNode = defineRoute({
     'Returns when done. The node keeps all data and serves clients, but never votes or leads. A leader hands over first. If voters fail after the request, the demotion waits (`held` in the status); promoting the node cancels it. A result of two voters gives the warning `two-voters`.',
   permission: 'admin',
   guarded: true,
-  previewable: 'answers',
+  previewable: true,
   query: forceQuery(
     'Proceed even if no majority of the remaining voters could store a write. At least one voter must remain.',
   ),
@@ -72,21 +71,22 @@ async function setVoting(
   if (voting && !forced) await requirePromotable(access, nodeId)
   if (!voting && !forced) await requireLiveQuorum(access, nodeId, 'demotion')
   if (!voting && forced) await requireRemainingVoter(access, nodeId, 'demotion')
-  if (access.rehearsal !== null) {
-    const members = call.view.reads.cluster()?.members ?? []
-    const voters = members.filter(each => (each.nodeId === nodeId ? voting : shouldVote(each)))
-    if (voters.length === 2) access.warn([{ code: 'two-voters' }])
-    return DRY_RUN_ANSWER
-  }
+  // A dry run ends with the command, so it has to predict the warning.
+  if (access.rehearsal !== null)
+    warnOfTwoVoters(call, each => (each.nodeId === nodeId ? voting : shouldVote(each)))
   const { headers } = await submit(call, { type: 'member.set-voting', nodeId, ...request }, request)
   const member = call.view.reads.cluster()?.members.find(each => each.nodeId === nodeId)
   const isReplayed = headers.length > 0
   // A later request may have reversed the change or removed the node, which leaves a replay nothing to wait for.
   const isSuperseded = isReplayed && (member === undefined || shouldVote(member) !== voting)
   if (!isSuperseded) await awaitVoting(access, { nodeId, voting, startedMs })
-  if (call.view.reads.cluster()?.members.filter(shouldVote).length === 2)
-    access.warn([{ code: 'two-voters' }])
+  warnOfTwoVoters(call, shouldVote)
   return { status: 204, body: null, headers } as const
+}
+
+function warnOfTwoVoters({ access, view }: Call, isVoter: (member: Member) => boolean): void {
+  if (view.reads.cluster()?.members.filter(isVoter).length === 2)
+    access.warn([{ code: 'two-voters' }])
 }
 
 /** @throws ApiError 400 */
