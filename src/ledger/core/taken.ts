@@ -36,5 +36,11 @@ export type Taken =
       readonly parts: readonly string[]
       readonly partIds: readonly number[]
     }
-  /** A new network adopted something. These were the last ids then; ranges share theirs with allocations. */
-  | { readonly kind: 'contents'; readonly allocationId: number; readonly reservationId: number }
+  | LastIds
+
+/** A new or enlarged network adopted something. These were the last ids then; ranges share theirs with allocations. */
+export type LastIds = {
+  readonly kind: 'contents'
+  readonly allocationId: number
+  readonly reservationId: number
+}

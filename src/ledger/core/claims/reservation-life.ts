@@ -150,7 +150,7 @@ export function giveWayToGateway(context: CommandContext, reservation: Reservati
 export function moveReservation(
   context: CommandContext,
   reservation: Reservation,
-  networkId: number,
+  networkId: number | null,
 ): void {
   const { revision } = context
   const after = { ...reservation, networkId, revision }

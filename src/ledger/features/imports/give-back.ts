@@ -10,7 +10,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, done } from '../../core/decision.js'
 import { checkDhcpOff } from '../../core/dhcp/dhcp-guards.js'
 import type { Network } from '../../core/entities.js'
-import type { Taken } from '../../core/taken.js'
+import type { LastIds, Taken } from '../../core/taken.js'
 import {
   GIVE_BACK_VERSION,
   IMPORT_EDIT_VERSION,
@@ -27,8 +27,6 @@ import { returnGrants } from '../teams/grant-returns.js'
 import { isChangedBack } from './changed-back.js'
 import { nodeOf } from './import-kept.js'
 import type { ImportCommand, RowUndoRecord, UndoRecord } from './steps.js'
-
-type LastIds = Extract<Taken, { kind: 'contents' }>
 
 /** What cannot return, because somebody else has its place by now, stays away. */
 export function giveBack(context: CommandContext, { took = [], revision }: UndoRecord): void {

@@ -10,7 +10,7 @@ import type { VrfCidr } from '../../core/vrf-cidr.js'
 import { networkRange, rangeContains } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { relatedNetworksOf } from '../../space/networks/tree-queries.js'
-import { byFirstAddress, type TargetPlan } from './reshape-contents.js'
+import { byFirstAddress } from './reshape-contents.js'
 
 /** For a new network without a parent. Any other takes its children from one parent, where they did not clash. */
 export function checkRootsMayMeet(
@@ -50,10 +50,11 @@ export function checkChildrenMayRegroup(
 export function checkClaimsMayMeet(
   { rows }: CommandContext,
   sources: readonly NetworkNode[],
-  { target, claims, adoption }: TargetPlan,
+  target: Network,
+  claims: readonly Allocation[],
 ): Refused | null {
   const isLive = ({ status }: Allocation) => status === 'allocated'
-  const arriving = [...claims, ...adoption.moved].filter(isLive)
+  const arriving = claims.filter(isLive)
   const rivalIds = new Set(
     arriving
       .flatMap(holdersOf)

@@ -52,11 +52,11 @@ export function checkHoldMayEnd(
   return checkMayEnd(context, { hold }, network.pool === null ? 'with-network' : 'pool-deleted')
 }
 
-/** A hidden network has only single addresses. */
-function fitsAround(node: NetworkNode, hold: Allocation): boolean {
-  if (node.parent === null) return hold.kind === 'address'
+/** Whether a claim of the network could pass to its parent. A hidden network has only single addresses. */
+export function fitsAround(node: NetworkNode, claim: Allocation): boolean {
+  if (node.parent === null) return claim.kind === 'address'
   return (
-    rangeContains(usableRange(node.parent.network), hold) && childrenIn(node, hold).length === 0
+    rangeContains(usableRange(node.parent.network), claim) && childrenIn(node, claim).length === 0
   )
 }
 

@@ -214,7 +214,7 @@ function checkHolders(
   const [plan, second] = plans as [TargetPlan, ...TargetPlan[]]
   if (second?.target.id === 0) return null
   return (
-    checkClaimsMayMeet(context, sources, plan) ??
+    checkClaimsMayMeet(context, sources, plan.target, [...plan.claims, ...plan.adoption.moved]) ??
     checkChildrenMayRegroup(context, sources, plan.target)
   )
 }

@@ -149,6 +149,38 @@ t.test('a network shrinks only if the run may prune, and is otherwise succeeded'
   t.match(inner, { hold_hours: 24, gateway: '192.168.0.1' })
 })
 
+t.test('the undo of an enlargement gives back what the network adopted', async t => {
+  const { runner, make } = await startRunner(t)
+  const parent = await make('networks', { cidr: '192.168.0.0/21' })
+  await runner.run('Subnet\n192.168.1.0/24')
+  await make('allocations', { ip: '192.168.0.5', hostname: 'theirs' })
+  await make('reservations', { cidr: '192.168.2.6/32', reason: 'theirs' })
+  await make('ranges', { name: 'theirs', first: '192.168.3.10', last: '192.168.3.20' })
+  const held = await make('allocations', { ip: '192.168.2.5' })
+  await runner.ask(`POST allocations/${held.id}/release`, { hold_hours: 1 })
+  const parentNow = async () => (await runner.ask(`GET networks/${parent.id}`)).json
+  const before = await parentNow()
+  const first = await runner.run('Subnet\n192.168.0.0/22')
+  t.match(await runner.finish(first.import.id, 'undo'), { kept: 0 })
+  t.same(await parentNow(), before)
+  for (const ip of ['192.168.0.5', '192.168.2.5'])
+    t.equal((await runner.ask('POST allocations', { ip })).status, 409, ip)
+
+  const second = await follow(t, runner, 'Subnet\n192.168.0.0/22')
+  await make('allocations', { ip: '192.168.2.7', hostname: 'newer' })
+  const enlarged = await runner.exported()
+  t.match(await runner.finish(second.import.id, 'undo'), { kept: 1 }, 'a newer host keeps it')
+  t.same(await runner.exported(), enlarged)
+})
+
+t.test('the undo of an enlargement gives back what was outside all networks', async t => {
+  const { runner, make } = await startRunner(t)
+  await runner.run('Subnet\n192.168.0.0/24')
+  await runner.import(hosts('192.168.1.5,theirs'), 'outside=true')
+  await make('reservations', { cidr: '192.168.1.6/32', reason: 'theirs' })
+  await follow(t, runner, 'Subnet\n192.168.0.0/23')
+})
+
 t.test('a cloud subnet with another id is not its overlapping predecessor', async t => {
   const { runner } = await startRunner(t)
   await runner.run(aws({ 'vpc-a': ['172.20.0.0/16', '172.20.0.0/24'] }))

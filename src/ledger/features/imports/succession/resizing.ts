@@ -6,7 +6,9 @@ import { checkRevision } from '../../../core/checks.js'
 import type { CommandContext } from '../../../core/command-context.js'
 import { type Decision, invalid, type Refused } from '../../../core/decision.js'
 import type { Network } from '../../../core/entities.js'
+import type { LastIds } from '../../../core/taken.js'
 import { formatCidr, parseCidr } from '../../../space/address/cidr-text.js'
+import type { NetworkNode } from '../../../space/networks/network-node.js'
 import type { CarryRequest } from '../../networks/carry/zones-and-grants.js'
 import { resizeNetwork } from '../../networks/network-reshaping.js'
 import { bringBack } from '../../restoring/bring-back.js'
@@ -15,6 +17,8 @@ import { refuseUngrantedEdit } from '../../sources/grants.js'
 import { revisionAsLeft } from '../give-back.js'
 import { applyEdit } from '../import-edits.js'
 import { undoCommandFor } from '../previous-values.js'
+import type { UndoRecord } from '../steps.js'
+import { shrinkWithoutAdopted } from './adopted-contents.js'
 import type { ResizeStep, ResizeUndo } from './steps.js'
 
 /** Call it tentatively. */
@@ -28,35 +32,41 @@ export function resizeOwnNetwork(context: CommandContext, step: ResizeStep): Res
   // A network that shrinks may lose its gateway without any edit.
   const back = undoCommandFor(context, editOf(step, { gateway: null, ...step.edit.set }))
   const zones = new Set(context.state.zones.all())
-  const decision = resizeAndEdit(context, network, step, {})
+  const decision = resizeAndEdit(context, network, step, {}, null)
   if (!decision.ok) return decision
   const set = back?.type === 'subnet.update' ? back.set : {}
   const hasCarriedZones = context.state.zones.all().some(zone => !zones.has(zone))
+  const hadNoParent = context.space.node(network.id)?.parent === null
   return {
     resized: { ...step, cidr: formatCidr(network), edit: { set } },
     ...(hasCarriedZones && { hasCarriedZones }),
+    ...(hadNoParent && { hadNoParent }),
   }
 }
 
 /** Call it tentatively. A network that has been deleted since needs no undo. */
 export function undoResize(
   context: CommandContext,
-  { resized, hasCarriedZones, revision }: ResizeUndo & { readonly revision: number },
+  { resized, hasCarriedZones, hadNoParent, revision, took }: ResizeUndo & UndoRecord,
   uid: string,
 ): Refused | null {
-  const network = context.space.node(resized.id)?.network
-  if (network === undefined) return null
+  const node = context.space.node(resized.id)
+  if (node === null) return null
+  const { network } = node
   const edit =
     refuseUngrantedEdit(context, { kind: 'network', id: network.id }) ??
     checkRevision(revisionAsLeft(context, network, revision, uid), network.revision) ??
     bringBack(context, 'step', editOf(resized), { revision })
   if (isFailure(edit)) return edit
   const carried: CarryRequest = { carry: hasCarriedZones ? ['zones'] : [], leavesZones: true }
+  // Entries of a parent that has been deleted since must not end up outside all networks.
+  const canReturn = node.parent !== null || hadNoParent
+  const lastIds = (canReturn && took?.find(taken => taken.kind === 'contents')) || null
   // The network stays with its source, as in the step itself.
   context.sourceId = network.sourceId ?? null
   context.isReverting = true
   try {
-    const decision = resizeAndEdit(context, network, { ...resized, edit }, carried)
+    const decision = resizeAndEdit(context, network, { ...resized, edit }, carried, lastIds)
     return decision.ok ? null : decision
   } finally {
     context.sourceId = null
@@ -64,19 +74,26 @@ export function undoResize(
   }
 }
 
-/** The edit is made while the network has the larger of its two sizes, in which both gateways lie. */
+/**
+ * The edit is made while the network has the larger of its two sizes, in which both gateways lie.
+ * @param lastIds those of the enlargement that this undoes, if it adopted anything
+ */
 function resizeAndEdit(
   context: CommandContext,
   network: Network,
   step: ResizeStep,
   carried: CarryRequest,
+  lastIds: LastIds | null,
 ): Decision {
   const cidr = parseCidr(step.cidr)
   if (isFailure(cidr)) return invalid('cidr', step.cidr, cidr.reason)
   const target = { id: step.id, ifRevision: null }
   const resize = (): Decision => {
     const command = { type: 'network.resize', ...target, cidr: step.cidr, ...carried } as const
-    return refuseUngranted(context, command) ?? resizeNetwork(context, command)
+    const run = () => refuseUngranted(context, command) ?? resizeNetwork(context, command)
+    if (lastIds === null) return run()
+    const node = context.space.node(step.id) as NetworkNode
+    return shrinkWithoutAdopted(context, node, { former: cidr, lastIds }, run)
   }
   const edit = (): Decision =>
     refuseUngranted(context, editOf(step)) ?? applyEdit(context, editOf(step))
