@@ -316,6 +316,17 @@ t.test('after a reboot, GC frees what this node has lost, and nothing else', asy
   t.same(await holders('cni/host-10/'), ['a/eth0 10.6.0.3'])
 })
 
+t.test('GC frees nothing of another configuration that shares the network', async t => {
+  const host = await makeHost('shared', { cidr: '10.13.0.0/24' })
+  await host.run('ADD', 'gone')
+  await host.run('ADD', 'other', { name: 'storage' })
+  await post('allocations', { ip: '10.13.0.9', holder: 'cni/shared/untagged/eth0' })
+  t.same(await host.run('GC', '', attachments()), DONE)
+  t.same(await host.holders(), ['other/eth0 10.13.0.2'])
+  t.same(await host.run('GC', '', { name: 'storage', ...attachments() }), DONE)
+  t.same(await host.holders(), [])
+})
+
 t.test('a revoked token is a fault of the configuration', async t => {
   const { run, token } = await makeHost('revoked', { cidr: '10.7.0.0/24' })
   await callAs(admin, url, `/api/v1/tokens/${token.id}`, { method: 'DELETE' })

@@ -23,12 +23,13 @@ const atOnce = async () => undefined
 let hostCount = 0
 
 /** A host with a mock engine. `way.passes` decides whether the node's answer to a request arrives. */
-async function startHost(t: Test, needsMac = true) {
-  const hostName = `host-${++hostCount}`
+async function startHost(t: Test, needsMac = true, sharedName?: string) {
+  const machineId = `host-${++hostCount}`
+  const hostName = sharedName ?? machineId
   const engine = { endpoints: [] as Endpoint[], failingPath: '' }
   const way = { passes: async (_path: string) => true, before: async (_path: string) => {} }
-  const engineSocket = join(world.directory, `${hostName}-engine.sock`)
-  const socketPath = join(world.directory, `${hostName}.sock`)
+  const engineSocket = join(world.directory, `${machineId}-engine.sock`)
+  const socketPath = join(world.directory, `${machineId}.sock`)
   const mock = createServer(({ url }, response) => {
     const network = { Id: 'lan', IPAM: { Driver: 'ipam' }, Containers: { ...engine.endpoints } }
     response.statusCode = url === engine.failingPath ? 500 : 200
@@ -52,7 +53,7 @@ async function startHost(t: Test, needsMac = true) {
     caFile: null,
     caOptionName: '',
   })
-  const addresses = new HostAddresses({ hostName, engineSocket }, cluster)
+  const addresses = new HostAddresses({ hostName, engineSocket, machineId }, cluster)
   const plugin = protocolServer(cluster, addresses, { needsMac, report: () => undefined }).listen(
     socketPath,
   )
@@ -190,6 +191,16 @@ t.test('a clean-up frees what is gone, and nothing of containers that start mean
   engine.endpoints = []
   t.equal(await addresses.cleanUp(atOnce), 4, 'after a reboot')
   t.same([await held(), await other.held()], [[], [1]])
+})
+
+t.test("two machines with one host name neither free nor use each other's addresses", async t => {
+  const first = await startHost(t, true, 'ubuntu')
+  const second = await startHost(t, true, 'ubuntu')
+  await first.run(1)
+  await second.take(2)
+  t.equal(await second.addresses.cleanUp(atOnce), 1)
+  t.same(await first.held(), [1])
+  t.match(await second.take(1), { Error: /another machine with this host name.*IPAM_HOST_NAME/ })
 })
 
 t.test('a clean-up that is under way does not free a leftover that is asked for again', async t => {

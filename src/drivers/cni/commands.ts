@@ -9,6 +9,7 @@ import {
   requireInNetwork,
   withPrefixLength,
 } from '../cluster.js'
+import { findForeignHolders, type Origin, originTag, readMachineId } from '../origin.js'
 import { CniError } from './cni-error.js'
 import {
   type Attachment,
@@ -37,7 +38,12 @@ export async function add(calls: Calls, configuration: Configuration): Promise<o
   const wanted = wantedAddresses(configuration)
   const holder = (await formerName(calls, ipam)) ?? name
   const isContested = ipam.sticky === true && holder === holderName(unnamed(ipam))
-  const details = { holder, hostname: podHostname(), ...(isContested && { tags: [useTag(ipam)] }) }
+  const details = {
+    holder,
+    hostname: podHostname(),
+    ...(isContested && { tags: [useTag(ipam)] }),
+    ...(!ipam.sticky && { tags: [originTag(originOf(configuration))] }),
+  }
   if (ipam.sticky && ipam.cluster == null)
     process.stderr.write(
       `ipam-cni: warning: ${name} names no cluster, so it cannot start while a pod of that name runs in another cluster: set ipam.cluster\n`,
@@ -59,6 +65,11 @@ export async function add(calls: Calls, configuration: Configuration): Promise<o
     }
   })
   return { cniVersion, ips, routes: ipam.routes ?? [], dns: ipam.dns ?? {} }
+}
+
+/** Within a named cluster, the names of the hosts are unique. */
+function originOf({ name, ipam }: Configuration): Origin {
+  return { configuration: name, machineId: ipam.cluster == null ? readMachineId() : undefined }
 }
 
 /** The holder from before the cluster had a name, if that has an address in these networks. */
@@ -138,21 +149,28 @@ export async function check(calls: Calls, { ipam, prevResult }: Configuration): 
 export async function gc(calls: Calls, configuration: Configuration): Promise<void> {
   const valid = configuration['cni.dev/valid-attachments']
   demand(valid !== undefined, 'GC needs cni.dev/valid-attachments')
-  for (const ipam of ownNamings(configuration.ipam)) await keepOnly(calls, ipam, valid ?? [])
+  const origin = originOf(configuration)
+  for (const ipam of ownNamings(configuration.ipam))
+    await keepOnly(calls, ipam, origin, valid ?? [])
 }
 
-async function keepOnly(calls: Calls, ipam: Options, valid: readonly Attachment[]): Promise<void> {
+async function keepOnly(
+  calls: Calls,
+  ipam: Options,
+  origin: Origin,
+  valid: readonly Attachment[],
+): Promise<void> {
   const prefix = nodePrefix(ipam)
   // First of all, as what is taken after this read stays.
   const { holders, revision } = await readHolders(calls, prefix)
   const names = valid.map(attachment => attachmentName(prefix, attachment))
+  const unlisted = holders.filter(({ name }) => !names.includes(name))
   for (const { network, range } of await findPlaces(calls, ipam)) {
+    const here = unlisted.filter(({ network_id }) => network_id === network.id)
     // The rest of the network may serve another configuration, whose attachments are not listed.
-    const others = holders.filter(
-      ({ network_id, value }) =>
-        network_id === network.id && range !== null && !isInRange(range, value),
-    )
-    const keep = [...names, ...others.map(({ name }) => name)]
+    const outside = here.filter(({ value }) => range !== null && !isInRange(range, value))
+    const foreign = await findForeignHolders(calls, here, origin)
+    const keep = [...new Set([...names, ...outside.map(({ name }) => name), ...foreign])]
     let after: string | undefined
     do {
       const body = { prefix, keep, revision, network_ids: [network.id], after }

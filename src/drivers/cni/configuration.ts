@@ -22,6 +22,7 @@ export type Options = {
 
 export type Configuration = {
   readonly cniVersion: string
+  readonly name?: string
   readonly ipam: Options
   readonly runtimeConfig?: { readonly ips?: readonly string[] }
   readonly args?: { readonly cni?: { readonly ips?: readonly string[] } }
@@ -91,6 +92,7 @@ export function checkConfiguration(fields: Fields): Configuration {
   if (unknown !== undefined) throw new CniError('configuration', `ipam.${unknown} is not an option`)
   for (const [name, [test, expected]] of Object.entries(options))
     demand(test(ipam[name]), `ipam.${name} must be ${expected}`)
+  demand(optional(isText)(fields.name), 'name must be a text')
   const configuration = fields as Configuration
   const { runtimeConfig, args, prevResult } = configuration
   for (const ips of [runtimeConfig?.ips, args?.cni?.ips])

@@ -1,26 +1,24 @@
 // A sticky holder that names no cluster may be asked for by pods of two clusters. So a tag on the address says which
 // container runs with it, and another pod gets it only after that one's DEL, or if both are known to be of one cluster.
-import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Api } from '../../client/index.js'
 import type { Calls } from '../cluster.js'
+import { digest, readMachineId, UNKNOWN } from '../origin.js'
 import { CniError } from './cni-error.js'
 import type { Options } from './configuration.js'
 import { nodeName } from './holder-names.js'
 
 const TAG = 'cni-runs='
-const UNKNOWN = '-'
 /** The DaemonSet puts the cluster's CA beside the node's name; kubeadm has it on every node. */
 const [CA_NAME, KUBEADM_CA] = ['kubernetes-ca.crt', '/etc/kubernetes/pki/ca.crt']
 
 /** `cni-runs=NODE/MACHINE/CLUSTER/CONTAINER`. All but the node's name are digests. */
 export function useTag(ipam: Options): string {
   const beside = ipam.node_file == null ? [] : [join(dirname(ipam.node_file), CA_NAME)]
-  const [machine, cluster] = [['/etc/machine-id'], [...beside, KUBEADM_CA]].map(paths => {
-    const path = paths.find(existsSync)
-    return digest(path && readFileSync(path, 'utf8').trim())
-  })
+  const caPath = [...beside, KUBEADM_CA].find(existsSync)
+  const machine = digest(readMachineId())
+  const cluster = digest(caPath && readFileSync(caPath, 'utf8').trim())
   return `${TAG}${[nodeName(ipam), machine, cluster, digest(process.env.CNI_CONTAINERID)].join('/')}`
 }
 
@@ -87,8 +85,4 @@ async function setUse(
 function partsOf(tag: string) {
   const [node, machine, cluster, container] = tag.slice(TAG.length).split('/')
   return { node, machine, cluster, container }
-}
-
-function digest(text: string | undefined): string {
-  return text ? createHash('sha256').update(text).digest('hex').slice(0, 12) : UNKNOWN
 }

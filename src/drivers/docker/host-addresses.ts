@@ -9,6 +9,7 @@ import {
   requireInNetwork,
   withPrefixLength,
 } from '../cluster.js'
+import { findForeignHolders, isForeign, type Origin, originTag } from '../origin.js'
 import { type Endpoint, readEndpoints } from './engine.js'
 import type { Pool } from './pools.js'
 
@@ -18,16 +19,23 @@ const GLANCE_MS = 1000
 /** In place of a MAC. Then follows the address that was asked for, or else a random id. */
 const NO_MAC = 'ip-'
 
+export type HostOptions = Pick<Origin, 'machineId'> & {
+  readonly hostName: string
+  readonly engineSocket: string
+}
+
 export class HostAddresses {
   readonly #cluster: Cluster
   readonly #engineSocket: string
   readonly #prefix: string
+  readonly #origin: Origin
   /** Asked for since the clean-up began. Below command version 21, no revision protects a repeated request. */
   readonly #asked = new Set<string>()
   /** What a clean-up may still free: it has been sent, and not answered. */
   readonly #doomed = new Set<string>()
 
-  constructor(options: { hostName: string; engineSocket: string }, cluster: Cluster) {
+  constructor(options: HostOptions, cluster: Cluster) {
+    this.#origin = { machineId: options.machineId }
     this.#cluster = cluster
     this.#engineSocket = options.engineSocket
     this.#prefix = `docker/${options.hostName}/`
@@ -52,9 +60,14 @@ export class HostAddresses {
       ...place,
       ...(ip !== '' && { ip }),
       holder: name,
+      tags: [originTag(this.#origin)],
       ...(mac !== '' && { mac_address: mac }),
     }
     const allocation = await calls.call({ method: 'POST', path: '/api/v1/allocations', body })
+    if (isForeign(allocation, this.#origin))
+      throw new Error(
+        `${allocation.ip} was allocated by another machine with this host name: give each host its own IPAM_HOST_NAME, or run ipam release --holder ${name} if that machine is gone`,
+      )
     requireInNetwork(name, allocation.ip, pool.cidr)
     return withPrefixLength(allocation.ip, pool.cidr)
   }
@@ -111,7 +124,10 @@ export class HostAddresses {
     this.#asked.clear()
     const { holders, revision } = await this.#readHolders()
     await settle()
-    const keep = new Set([...(await this.#containerNames(holders)).keys(), ...this.#asked])
+    const listed = await this.#containerNames(holders)
+    const unlisted = holders.filter(({ name }) => !listed.has(name))
+    const foreign = await findForeignHolders(this.#cluster.begin(), unlisted, this.#origin)
+    const keep = new Set([...listed.keys(), ...foreign, ...this.#asked])
     const gone = holders.filter(({ name }) => !keep.has(name))
     if (gone.length === 0) return 0
     for (const { name } of gone) this.#doomed.add(name)

@@ -6,15 +6,10 @@ import { dirname } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Cluster, type ClusterOptions } from '../cluster.js'
 import { connections } from './engine.js'
-import { HostAddresses } from './host-addresses.js'
+import { HostAddresses, type HostOptions } from './host-addresses.js'
 import { protocolServer, type Report } from './protocol.js'
 
-export type DockerPluginOptions = ClusterOptions & {
-  readonly socket: string
-  readonly engineSocket: string
-  /** No other host may have it: each lets go of what has its name and is not in its engine. */
-  readonly hostName: string
-}
+export type DockerPluginOptions = ClusterOptions & HostOptions & { readonly socket: string }
 
 /** The engine lists an address a moment after it got it. A clean-up waits so long for that, and as long for the next. */
 const SETTLE_MS = 30_000
