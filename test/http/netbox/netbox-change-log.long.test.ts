@@ -130,7 +130,7 @@ t.test("the filters that NetBox's MCP server documents", async t => {
     'request_id=00000000-0000-8000-8000-ffffffffffff&time_after=2023-01-01': 0,
     [`id=${update.id}`]: 1,
     [`id__gt=${first.id}&id__lt=${last.id}`]: 2,
-    'q=&time_after=&ordering=-time': 4,
+    'ordering=-time': 4,
   }
   for (const [query, count] of Object.entries(counts)) {
     const page = await read(netbox, query)

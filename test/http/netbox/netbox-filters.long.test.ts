@@ -22,8 +22,7 @@ t.test('filters compare normalized values', async t => {
   const web = { dns_name: 'web-1', description: 'Büro', custom_fields: { mac: '02005e10002a' } }
   await netbox.create('ipam/prefixes/1/available-ips/', [web, {}])
   for (const [query, count] of Object.entries({
-    'prefixes/?status=&within=&id=&vrf_id=': 3,
-    'prefixes/?status=&status=reserved': 0,
+    'prefixes/?limit=&ordering=&brief=': 3,
     'prefixes/?prefix=2001:DB8:0::/32': 1,
     'prefixes/?prefix=10.0.0.5/24': 0,
     'prefixes/?is_pool=True': 1,
@@ -32,14 +31,19 @@ t.test('filters compare normalized values', async t => {
     'prefixes/?created=2030-01-15T11:30:00%2B01:00': 3,
     'prefixes/?created__gte=2030-01-15T11:00:00+01:00': 3,
     'prefixes/?last_updated__gt=2030-01-15 10:31': 0,
-    'ip-addresses/?parent=&tag=': 2,
     'ip-addresses/?description=Bu\u0308ro': 1,
     'ip-addresses/?q=WEB-1': 1,
     'ip-addresses/?q=00-2A': 1,
     'ip-addresses/?q=0200.5e10.002a': 1,
   }))
     t.equal((await netbox.callNetBoxApi('GET', `ipam/${query}`)).json.count, count, query)
-  for (const query of ['typo=', 'created__gt=2027-02-30'])
+  for (const query of [
+    'typo=',
+    'created__gt=2027-02-30',
+    'description=',
+    'q=',
+    'status=&status=reserved',
+  ])
     t.equal((await netbox.callNetBoxApi('GET', `ipam/prefixes/?${query}`)).status, 400, query)
   const { json } = await netbox.callNetBoxApi('GET', 'ipam/prefixes/?ordering=prefix&fields=prefix')
   t.same(

@@ -111,7 +111,6 @@ t.test('filters, ordering and the URL of a host', async t => {
     'parent=10.2.0.0/33',
   ])
     t.equal((await plugin(`GET ${PATH}?${query}`)).status, 400, query)
-  t.equal((await namesOf(admin, 'tag=')).length, 3, 'other clients may send an empty filter')
   t.equal((await admin('GET /api/dcim/device-roles/?vm_role=true')).json.count, 1)
 
   const [web, db] = (await admin(`GET ${PATH}`)).json.results

@@ -182,13 +182,11 @@ export function parseFilters(
 /**
  * Builds the predicate for the query's filters.
  * @param query from `parseFilters`
- * @throws ApiError 400 for an unknown filter, even an empty one
+ * @throws ApiError 400 for an unknown filter
  */
 export function matcherOf(kind: ShownKind, query: ListQuery, context: Context) {
   const table = filtersOf(kind)
   const lookUpFilter = (name: string) => filterNamed(kind, table, name, context)
-  // Filters given without a value filter nothing. This call only validates their names.
-  matcher(lookUpFilter, new Map(query.emptyFilters.map(name => [name, []])), context)
   return matcher(lookUpFilter, query.filters, context)
 }
 

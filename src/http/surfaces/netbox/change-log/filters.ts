@@ -111,13 +111,11 @@ const narrowings: { readonly [parameter: string]: Narrow } = {
   id__lte: upToRevisionOf,
 }
 
-/** @throws ApiError 400 for an unknown filter, even an empty one, or a wrong value */
+/** @throws ApiError 400 for an unknown filter or a wrong value */
 export function selectChanges(
-  { filters, emptyFilters }: Pick<ListQuery, 'filters' | 'emptyFilters'>,
+  { filters }: Pick<ListQuery, 'filters'>,
   context: Context,
 ): ChangeSelection {
-  const otherEmptyFilters = emptyFilters.filter(name => !Object.hasOwn(narrowings, name))
-  matcher(changeFilterNamed, new Map(otherEmptyFilters.map(name => [name, []])), context)
   let query: ChangeQuery = { ...ANY_CHANGE, subjects: readableSubjects(context) }
   const remaining = new Map(filters)
   for (const [parameter, values] of filters) {

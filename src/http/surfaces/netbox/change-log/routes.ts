@@ -113,7 +113,7 @@ async function retrieve(call: Call, parameters: URLSearchParams): Promise<Answer
   const context = contextOf(call)
   const text = call.param('id')
   const isId = /^[1-9]\d*$/.test(text) && Number.isSafeInteger(Number(text))
-  const { query } = selectChanges({ filters: new Map(), emptyFilters: [] }, context)
+  const { query } = selectChanges({ filters: new Map() }, context)
   const change = isId ? await findChange(Number(text), query, context) : null
   if (change === null) throw notFound('ObjectChange')
   const [entry] = await presentEntries([change], readFieldSelection(parameters), context)

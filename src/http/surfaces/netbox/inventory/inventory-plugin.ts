@@ -50,9 +50,7 @@ export function declaredHostFilters(): TProperties {
 }
 
 /** Reads the values as they were meant in YAML. @throws ApiError 400 for a filter that would have no effect */
-export function pluginFilters({ filters, emptyFilters }: ListQuery): ListQuery['filters'] {
-  const [empty] = emptyFilters
-  if (empty !== undefined) throw invalidBody({ [empty]: ['This filter has no value.'] })
+export function pluginFilters({ filters }: ListQuery): ListQuery['filters'] {
   return new Map(
     Array.from(filters, ([parameter, values]) => [
       parameter,

@@ -9,6 +9,9 @@ import { invalidBody } from '../errors.js'
 const PAGE_LIMIT = 50
 export const PAGE_LIMIT_MAX = 1000
 
+const EMPTY_FILTER =
+  'This filter has no value. Omit it to list everything, or use the suffix __empty to find empty fields.'
+
 export type ListQuery = {
   /** 1 to PAGE_LIMIT_MAX. */
   readonly limit: number
@@ -23,8 +26,6 @@ export type ListQuery = {
   readonly part: FieldSelection
   /** Maps each filter to its requested values. */
   readonly filters: ReadonlyMap<string, readonly string[]>
-  /** Filters without a value. As in NetBox, they match everything. */
-  readonly emptyFilters: readonly string[]
 }
 
 export type FieldSelection = {
@@ -101,7 +102,7 @@ export function readListQuery(parameters: URLSearchParams): ListQuery {
     start,
     ordering: splitAtCommas(ordering),
     part: readFieldSelection(parameters),
-    ...filtersOf(parameters),
+    filters: filtersOf(parameters),
   }
 }
 
@@ -119,17 +120,17 @@ export function readFieldSelection(parameters: URLSearchParams): FieldSelection 
   }
 }
 
-function filtersOf(parameters: URLSearchParams): Pick<ListQuery, 'filters' | 'emptyFilters'> {
-  const emptyFilters: string[] = []
+/** NetBox ignores an empty filter, so that `filter(dns_name='').delete()` deletes everything. @throws ApiError 400 */
+function filtersOf(parameters: URLSearchParams): ListQuery['filters'] {
   const filters = new Map<string, string[]>()
   for (const [name, value] of parameters) {
     if (nonFilterParameters.has(name) || Object.hasOwn(consistencyParameters, name)) continue
+    if (value === '') throw invalidBody({ [name]: [EMPTY_FILTER] })
     const values = filters.get(name)
-    if (value === '') emptyFilters.push(name)
-    else if (values === undefined) filters.set(name, [value])
+    if (values === undefined) filters.set(name, [value])
     else if (!values.includes(value)) values.push(value)
   }
-  return { filters, emptyFilters }
+  return filters
 }
 
 /** The last value, since clients that follow `next` repeat their parameters. null if missing or empty. */
