@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Api } from '../client/index.js'
 import { type Client, RefusedError, type Stream, UnreachableError } from '../client/index.js'
 import { escapeControls } from '../lib/index.js'
+import { CommandError, exitCodes } from './errors.js'
 
 /** `from` a revision, or `after` an event id. Empty means from now on. */
 type Position = { readonly from?: number | undefined; readonly after?: string | undefined }
@@ -13,8 +14,6 @@ export type StreamOptions = Position & {
   readonly security?: boolean | undefined
   /** Called with a new event id once all events up to it have been handled. */
   readonly onProgress?: ((id: string) => Promise<void>) | undefined
-  /** Called with the cluster's revision on the first connection. */
-  readonly onStart?: (revision: number) => void
 }
 
 /** The server's reason for ending the stream. */
@@ -57,7 +56,7 @@ export class ChangeStream {
     this.#position = after === undefined ? { from } : { after }
   }
 
-  /** Runs forever. @param onDisconnect called before each reconnect @throws RefusedError, UnreachableError if retrying is pointless */
+  /** Runs forever. @param onDisconnect called before each reconnect @throws RefusedError, UnreachableError, CommandError if retrying is pointless */
   async follow(onDisconnect: () => void): Promise<never> {
     for (;;) {
       await this.#readStream()
@@ -85,18 +84,31 @@ export class ChangeStream {
       if (!this.#wasConnected || !canRetry || this.#nodeFaults >= NODE_FAULTS_MAX) throw error
     } finally {
       clearTimeout(timer)
+      idleAbort.abort()
     }
   }
 
   /** Records the starting revision, so that a disconnect before the first event loses no changes. */
   #onConnected(stream: Stream): void {
     const revision = stream.header('ipam-revision')
+    if (revision !== null) this.#refuseUnknownPosition(Number(revision))
     if (!this.#wasConnected && revision !== null) {
-      this.#options.onStart?.(Number(revision))
       const { from = Number(revision) + 1, after } = this.#position
       if (after === undefined) this.#position = { from }
     }
     this.#wasConnected = true
+  }
+
+  /** The stream would wait for a position that the cluster has not reached, and skip every change until then. */
+  #refuseUnknownPosition(revision: number): void {
+    const { after } = this.#position
+    // A revision in the future is waited for on purpose.
+    const reached = Math.max(revision, (this.#options.from ?? 0) - 1)
+    if (after === undefined || Number.parseInt(after, 10) <= reached) return
+    throw new CommandError(
+      `cannot resume after ${after}, because the cluster is only at revision ${revision}. If it was replaced, or restored again, delete any cursor file and start the command again`,
+      exitCodes.refused,
+    )
   }
 
   async #handleEvents(events: readonly ServerEvent[]): Promise<void> {

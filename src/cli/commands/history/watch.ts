@@ -38,12 +38,6 @@ async function cursorOptions(path: string, io: ProcessIo): Promise<StreamOptions
   const after = (await readCursor(path)) ?? undefined
   return {
     after,
-    onStart: revision => {
-      if (after === undefined || Number.parseInt(after, 10) <= revision) return
-      io.stderr(
-        `warning: ${path} is ahead of the cluster's revision ${revision}, so changes are skipped until ${after}. If the cluster was restored or replaced, delete the file\n`,
-      )
-    },
     onProgress: async id => {
       // Output that is still in this process's buffer would be lost in a crash.
       await io.flushStdout?.()

@@ -138,6 +138,8 @@ t.test('--cursor-file resumes after the last event that was written', async t =>
   await first
   await allocate()
   t.match((await watch(harness.url, args, 2)).out, /^.*10\.0\.0\.2\n.*10\.0\.0\.3\n$/)
+  writeFileSync(cursor, '900.0')
+  t.match(await watch(harness.url, args, 1), { code: 1, err: /cannot resume after 900\.0/ })
   writeFileSync(cursor, 'notes')
   t.match(await watch(harness.url, args, 1), { code: 2, err: /is not a cursor file/ })
   t.equal(readFileSync(cursor, 'utf8'), 'notes')
