@@ -17,6 +17,45 @@ export type WorkloadOptions = {
 
 const KEYS = ['issuer', 'keys_url', 'ca_file', 'audience', 'claims', 'service_account']
 
+/**
+ * Anybody can get a token from these issuers, with any audience, branch or environment. Only the listed claims say
+ * whose job it is.
+ */
+const OWNER_CLAIMS_BY_ISSUER: ReadonlyMap<string, readonly string[]> = new Map([
+  [
+    'https://token.actions.githubusercontent.com',
+    [
+      'repository_id',
+      'repository',
+      'repository_owner_id',
+      'repository_owner',
+      'enterprise_id',
+      'enterprise',
+      'workflow_ref',
+      'actor_id',
+      'actor',
+      'sub',
+    ],
+  ],
+  [
+    'https://gitlab.com',
+    [
+      'project_id',
+      'project_path',
+      'namespace_id',
+      'namespace_path',
+      'job_project_id',
+      'job_project_path',
+      'job_namespace_id',
+      'job_namespace_path',
+      'user_id',
+      'user_login',
+      'user_email',
+      'sub',
+    ],
+  ],
+])
+
 /** @throws ConfigError */
 export function workloadsOf(values: Pick<OptionValues, 'auth.workloads'>): WorkloadOptions[] {
   const entries = (values['auth.workloads'] ?? []) as readonly Record<string, unknown>[]
@@ -47,8 +86,14 @@ function workloadOf(entry: Record<string, unknown>, name: string): WorkloadOptio
   // These say nothing about who asked for the token: any job at a public issuer can get them.
   if (Object.keys(claims).every(claim => claim === 'iss' || claim === 'aud'))
     throw new ConfigError(`${name}.claims must name the workload, as sub does`)
+  const issuer = text('issuer')
+  const ownerClaims = OWNER_CLAIMS_BY_ISSUER.get(issuer)
+  if (ownerClaims?.every(claim => !Object.hasOwn(claims, claim)))
+    throw new ConfigError(
+      `${name}.claims would admit anybody's jobs at ${issuer}; add one of ${ownerClaims.join(', ')}`,
+    )
   return {
-    issuer: text('issuer'),
+    issuer,
     keysUrl: readProviderUrl(text('keys_url'), `${name}.keys_url`),
     ca: entry.ca_file == null ? null : readCaFile(text('ca_file')),
     audience: text('audience'),

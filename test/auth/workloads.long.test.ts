@@ -138,10 +138,15 @@ t.test('while the issuer fails, known keys work for an hour, and the log says wh
 })
 
 t.test('an entry that would trust too much, or has a typo, is refused at the start', async t => {
+  const github = 'https://token.actions.githubusercontent.com'
+  const ownRepository = { ...entry, issuer: github, claims: { repository_id: 7 } }
+  t.equal(workloadsOf({ 'auth.workloads': [ownRepository] }).length, 1)
   const wrong: [object, RegExp][] = [
     [{ audience: undefined }, /\[1\]\.audience is needed/],
     [{ claims: undefined }, /\[1\]\.claims needs exact values/],
     [{ claims: { aud: 'ipam' } }, /must name the workload/],
+    [{ issuer: github, claims: { ref: 'refs/heads/main' } }, /anybody's jobs.*repository_id/],
+    [{ issuer: 'https://gitlab.com', claims: { ref_protected: true } }, /project_id/],
     [{ claims: { 'kubernetes.io': {} } }, /claims\.kubernetes\.io needs/],
     [{ claims: { sub: ['a', 'b'] } }, /claims\.sub needs/],
     [{ keys_url: 'http://issuer.test/keys' }, /must be an https URL/],
