@@ -1,17 +1,32 @@
-// Warns of keys without a value in the file, which is what a template writes for an unset variable.
+// Checks keys without a value in the file, which is what a template writes for an unset variable.
 import { closestWord } from './closest-word.js'
 import { type OptionKey, type OptionSpec, optionTable } from './option-table.js'
+import { ConfigError } from './values.js'
 
-/** The defaults that do harm when they apply by accident. Without `auth.core`, a node listens only on loopback. */
+/** The options whose default removes a protection, each with what would happen if it applied by accident. */
 const riskyDefaults: { readonly [Key in OptionKey]?: string } = {
-  'upgrade.hold':
-    'false. This node has no upgrade hold, and once no node has one, an upgrade is final and cannot be rolled back',
-  'auth.core':
-    'open. Everybody who can reach this node on loopback, or through a proxy, can use /api/v1 without signing in',
+  'upgrade.hold': 'an upgrade could become final, and could then not be rolled back',
+  'auth.core': 'everybody who can reach this node on loopback could use /api/v1 without signing in',
+  'auth.password_users': 'every local user could sign in with a password',
+  'auth.oidc.required_claims': 'no claim would be required to sign in',
+  'auth.ldap.user_filter': 'sign-in would not be restricted by a filter',
+  'http.tls.cert': 'clients might connect without TLS',
+  'http.tls.client_ca': 'clients would need no certificate',
+  'dns.allow': 'every private address could query the zones',
+  'webhooks.deny': 'webhooks could reach every private address',
 }
 
-/** @param keys the empty keys that no flag or variable sets either @returns one warning line per key */
-export function emptyValueWarnings(keys: readonly string[], file: string | null): string[] {
+/**
+ * @param keys the empty keys that no flag or variable sets either
+ * @returns one warning line per key
+ * @throws ConfigError if a key's default is risky
+ */
+export function checkEmptyValues(keys: readonly string[], file: string | null): string[] {
+  for (const [key, harm] of Object.entries(riskyDefaults))
+    if (keys.includes(key))
+      throw new ConfigError(
+        `${key} in ${file} is empty, so ${harm}. Give it a value, or remove the key to use the default`,
+      )
   // A section is empty whenever all of its lines are comments, as in cluster.example.yaml.
   const isSection = (key: string): boolean =>
     optionTable.some(spec => spec.key.startsWith(`${key}.`))
@@ -27,7 +42,7 @@ function describeEffect(key: string): string {
     const hint = closestWord(key, known)
     return `, and is not a known key${hint === null ? '' : `; did you mean ${hint}?`}`
   }
-  const fallback = riskyDefaults[key as OptionKey] ?? spec.default ?? spec.unset
+  const fallback = spec.default ?? spec.unset
   const effect =
     fallback === undefined ? 'the option is not set' : `its default applies: ${fallback}`
   return `, so ${effect}. Give it a value, or remove the key.`

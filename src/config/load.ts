@@ -3,7 +3,7 @@ import type { AuthorityPaths, CertificatePaths } from './certificates.js'
 import { type ConfigFile, readConfigFile } from './config-file.js'
 import { type DhcpConfig, dhcpOf } from './dhcp-options.js'
 import { type DnsConfig, dnsOf } from './dns-options.js'
-import { emptyValueWarnings } from './empty-values.js'
+import { checkEmptyValues } from './empty-values.js'
 import { environmentName, type OptionKey, type OptionSpec, optionTable } from './option-table.js'
 import { type OutboundConfig, outboundOf } from './outbound-options.js'
 import { parseOption } from './parse-option.js'
@@ -164,7 +164,7 @@ export function loadConfig(sources: ConfigSources): LoadedConfig {
   const config = buildConfig(complete, sources.environment)
   const values = withDerivedValues(complete, config)
   const unsetKeys = file.emptyKeys.filter(key => !isGiven(key, sources, file))
-  return { config, values, warnings: emptyValueWarnings(unsetKeys, sources.file) }
+  return { config, values, warnings: checkEmptyValues(unsetKeys, sources.file) }
 }
 
 /** The directory that a node would use. Its other options need not be complete. @throws ConfigError */

@@ -1,4 +1,4 @@
-// Tests the warnings about keys that have no value in the configuration file.
+// Tests the warnings and refusals for keys that have no value in the configuration file.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -19,22 +19,36 @@ function load(text: string, sources: Partial<ConfigSources> = {}): ReturnType<ty
   return loadConfig({ file, environment: {}, flags: {}, ...sources })
 }
 
-t.test('an empty upgrade.hold or auth.core says which default applies', async t => {
-  const { config, warnings } = load('upgrade:\n  hold:\nauth:\n  core:   # from the template\n')
-  t.has(config, { holdsUpgrade: false, coreAuthMode: 'open' })
-  t.equal(warnings.length, 2)
-  t.match(warnings, [
-    /^warning: upgrade.hold in .*cluster.yaml is empty, so its default applies: false.*final/,
-    /^warning: auth.core in .* is empty, so its default applies: open.*without signing in/,
-  ])
+const protections = [
+  'upgrade.hold',
+  'auth.core',
+  'auth.password_users',
+  'auth.oidc.required_claims',
+  'auth.ldap.user_filter',
+  'http.tls.cert',
+  'http.tls.client_ca',
+  'dns.allow',
+  'webhooks.deny',
+]
+
+t.test('an empty option whose default removes a protection is refused', async t => {
+  t.throws(
+    () => load('auth:\n  core:   # from the template\n'),
+    /auth.core in .* without signing in/,
+  )
+  for (const key of protections) {
+    t.throws(() => load(`${key}:`), new RegExp(`${key} in .* is empty.*remove the key`))
+    t.strictSame(load(`${key}: null`).warnings, [])
+  }
 })
 
-t.test('every empty option causes one warning, and keeps its default', async t => {
-  const { values, warnings } = load(optionTable.map(({ key }) => `${key}:\n`).join(''))
+t.test('every other empty option causes one warning, and keeps its default', async t => {
+  const keys = optionTable.map(({ key }) => key).filter(key => !protections.includes(key))
+  const { values, warnings } = load(keys.map(key => `${key}:\n`).join(''))
   t.strictSame(values, load('# nothing\n').values)
   t.strictSame(
     warnings.map(warning => warning.split(' ')[1]),
-    optionTable.map(({ key }) => key),
+    keys,
   )
 })
 
