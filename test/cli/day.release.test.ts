@@ -198,7 +198,7 @@ t.test('a deleted network gives its addresses to the parent', async t => {
   t.match(await run('network delete 10.7.0.0/23'), { code: 1, err: /--to-parent/ })
   t.match(await answered('network delete 10.7.0.0/23 --to-parent', 'y'), {
     code: 0,
-    out: /hand {4}1 allocation/,
+    out: /move {4}1 allocation/,
   })
   t.match(await json('who 10.7.1.5'), { holder: { hostname: 'vault' } })
 })

@@ -1,4 +1,4 @@
-// The wrong results of a release that later builds correct on purpose. Each has its line in the changelog.
+// The wrong results of a release that later builds correct on purpose. The changelog or the upgrade notes describe them.
 
 export type Correction = {
   /** The version that gave the wrong result. */

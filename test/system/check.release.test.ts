@@ -109,7 +109,7 @@ t.test('ipam check reports what it verified, and locates a flipped bit', async t
   t.match(undamaged.text, /log: OK, entries 1 to \d+, term \d+, chain head [0-9a-f]{8}/)
   t.match(
     undamaged.text,
-    /verified: \d+ changes in the chain, 1 VRFs, 1 networks, 60 allocations, 40 live/,
+    /verified: \d+ changes in the chain, 1 VRFs, 1 networks, 60 allocations, 40 active/,
   )
   const copy = `${directory}-copy`
   for (const { name, damage, expectedOutput } of damages) {

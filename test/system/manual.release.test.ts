@@ -96,7 +96,7 @@ async function checkExitCodes(
   t.match(await ipam('ipam network show net-99'), { exitCode: 1, errors: /net-99/ }, 'refused')
   const alone = await ipam('ipam cluster status')
   t.match(alone, { exitCode: 0, printed: /node 1 leads/ }, 'a cluster of one')
-  t.match(await ipam('ipam allocate'), { exitCode: 2, errors: /--network/ }, 'usage')
+  t.match(await ipam('ipam allocate'), { exitCode: 2, errors: /a network/ }, 'usage')
   t.match(await ipam('ipam list', unreachableUrl), { exitCode: 3, errors: /\S/ }, 'unreachable')
   const failover = await ipam(`ipam list --server ${unreachableUrl} --server $IPAM_SERVER`)
   t.equal(failover.exitCode, 0, 'with several servers, the first that responds is used')
