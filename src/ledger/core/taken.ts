@@ -43,4 +43,6 @@ export type LastIds = {
   readonly kind: 'contents'
   readonly allocationId: number
   readonly reservationId: number
+  /** Set if the network had no parent, so that what it adopted was outside all networks. */
+  readonly wereOutside?: true
 }

@@ -315,6 +315,9 @@ export const STAYING_RESERVATIONS_VERSION = 21
 /** From this version, a source's run moves, resizes and converts its entries, and imports report the ledger's warnings. */
 export const FOLLOW_VERSION = 21
 
+/** From this version, the undo of an import deletes a network that has only what it adopted from outside all networks. */
+export const RETURN_OUTSIDE_VERSION = 21
+
 /** From this version, a zone's edit warns of the host names that it takes out of DNS. */
 export const LEAVING_NAMES_VERSION = 21
 

@@ -24,6 +24,7 @@ import { deleteNetwork, heldReservationCount, networkInUse } from '../networks/n
 import { updateSubnet } from '../networks/subnets.js'
 import { deleteRange } from '../ranges/ranges.js'
 import { returnGrants } from '../teams/grant-returns.js'
+import { hasHeir, returnAdopted } from './adopted-contents.js'
 import { isChangedBack } from './changed-back.js'
 import { nodeOf } from './import-kept.js'
 import type { ImportCommand, RowUndoRecord, UndoRecord } from './steps.js'
@@ -83,7 +84,7 @@ export function undoNetwork(
   if (lastIds !== undefined && hasOnlyOlder(context, node, lastIds, rangesOf(node))) {
     const refused = checkRevision(ifRevision, node.network.revision) ?? checkDhcpOff(node)
     if (refused !== null) return refused
-    if (handBack(context, node)) return done()
+    if (handBack(context, node, lastIds)) return done()
   }
   return (
     checkNoClaim(context, node, lastIds) ??
@@ -122,7 +123,7 @@ export function checkNetworkCanGo(
   const leaving = reservationsAsImported(context, node, dependents)
   const leavingIds = new Set(leaving.map(({ id }) => id))
   const canHandBack =
-    lastIds && node.parent && hasOnlyOlder(context, node, lastIds, ranges, leavingIds)
+    lastIds && hasHeir(node, lastIds) && hasOnlyOlder(context, node, lastIds, ranges, leavingIds)
   if (canHandBack) return null
   const taken = checkNoClaim(context, node, lastIds)
   if (taken !== null) return taken
@@ -179,15 +180,20 @@ function hasOnlyOlder(
   )
 }
 
-/** @returns whether the parent has taken it all */
-function handBack(context: CommandContext, node: NetworkNode): boolean {
-  const { parent } = node
-  if (parent === null) return false
+/** @returns whether everything has returned, and the network is deleted */
+function handBack(context: CommandContext, node: NetworkNode, lastIds: LastIds): boolean {
+  if (!hasHeir(node, lastIds)) return false
+  const { parent, network } = node
+  const deleteEmpty = () =>
+    deleteNetwork(context, { type: 'network.delete', id: network.id, ifRevision: null }, true)
   let isDone = false
   context.isReverting = context.version >= KEPT_LABELS_VERSION
   context.atomically(() => {
     // The parent gets the gateway only if that was its own.
-    isDone = handOverWithoutGateway(context, node, parent) === null
+    isDone =
+      parent === null
+        ? returnAdopted(context, node, { former: null, lastIds }, deleteEmpty).ok
+        : handOverWithoutGateway(context, node, parent) === null
     return isDone
   })
   context.isReverting = false

@@ -19,6 +19,7 @@ import { checkNotServed } from '../../core/dhcp/dhcp-guards.js'
 import { type Allocation, Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import type { ClaimStretch } from '../../core/ports.js'
+import { RETURN_OUTSIDE_VERSION } from '../../declarations/command-versions.js'
 import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { imageOf } from '../../declarations/record.js'
 import { formatAddress } from '../../space/address/address-text.js'
@@ -177,6 +178,7 @@ export function adopt(
       kind: 'contents',
       allocationId: context.rows.lastId('allocation'),
       reservationId: context.rows.lastId('reservation'),
+      ...(parent === null && context.version >= RETURN_OUTSIDE_VERSION && { wereOutside: true }),
     })
   const passage = { from: parent, to: network }
   for (const claim of plan.moved) {

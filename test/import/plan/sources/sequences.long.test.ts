@@ -81,7 +81,7 @@ async function addForeignEntry({ ask }: Runner, random: () => number): Promise<v
   const ip = pick(ADDRESSES)
   const chance = random()
   if (chance < 0.2) await ask('POST networks', { cidr: pick(NETWORKS), description: 'theirs' })
-  else if (chance < 0.3) await ask('POST reservations', { ip, reason: 'theirs' })
+  else if (chance < 0.3) await ask('POST reservations', { cidr: `${ip}/32`, reason: 'theirs' })
   else if (chance < 0.5) await ask('POST allocations', { ip, hostname: 'theirs' })
 }
 

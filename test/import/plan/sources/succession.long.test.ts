@@ -173,13 +173,18 @@ t.test('the undo of an enlargement gives back what the network adopted', async t
   t.same(await runner.exported(), enlarged)
 })
 
-t.test('the undo of an enlargement gives back what was outside all networks', async t => {
-  const { runner, make } = await startRunner(t)
-  await runner.run('Subnet\n192.168.0.0/24')
-  await runner.import(hosts('192.168.1.5,theirs'), 'outside=true')
-  await make('reservations', { cidr: '192.168.1.6/32', reason: 'theirs' })
-  await follow(t, runner, 'Subnet\n192.168.0.0/23')
-})
+t.test(
+  'the undo of a new or enlarged network gives back what was outside all networks',
+  async t => {
+    const { runner, make } = await startRunner(t)
+    await runner.run('Subnet\n192.168.0.0/24')
+    await runner.import(hosts('192.168.1.5,theirs'), 'outside=true')
+    await make('reservations', { cidr: '192.168.1.6/32', reason: 'theirs' })
+    await runner.import(hosts('192.168.4.5,other'), 'outside=true')
+    await make('reservations', { cidr: '192.168.4.16/28', reason: 'theirs' })
+    await follow(t, runner, 'Subnet\n192.168.0.0/23\n192.168.4.0/24\n192.168.4.0/25')
+  },
+)
 
 t.test('a cloud subnet with another id is not its overlapping predecessor', async t => {
   const { runner } = await startRunner(t)

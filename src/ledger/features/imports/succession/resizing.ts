@@ -14,11 +14,11 @@ import { resizeNetwork } from '../../networks/network-reshaping.js'
 import { bringBack } from '../../restoring/bring-back.js'
 import { checkOwned, liveEntry } from '../../sources/entries.js'
 import { refuseUngrantedEdit } from '../../sources/grants.js'
+import { returnAdopted } from '../adopted-contents.js'
 import { revisionAsLeft } from '../give-back.js'
 import { applyEdit } from '../import-edits.js'
 import { undoCommandFor } from '../previous-values.js'
 import type { UndoRecord } from '../steps.js'
-import { shrinkWithoutAdopted } from './adopted-contents.js'
 import type { ResizeStep, ResizeUndo } from './steps.js'
 
 /** Call it tentatively. */
@@ -36,32 +36,27 @@ export function resizeOwnNetwork(context: CommandContext, step: ResizeStep): Res
   if (!decision.ok) return decision
   const set = back?.type === 'subnet.update' ? back.set : {}
   const hasCarriedZones = context.state.zones.all().some(zone => !zones.has(zone))
-  const hadNoParent = context.space.node(network.id)?.parent === null
   return {
     resized: { ...step, cidr: formatCidr(network), edit: { set } },
     ...(hasCarriedZones && { hasCarriedZones }),
-    ...(hadNoParent && { hadNoParent }),
   }
 }
 
 /** Call it tentatively. A network that has been deleted since needs no undo. */
 export function undoResize(
   context: CommandContext,
-  { resized, hasCarriedZones, hadNoParent, revision, took }: ResizeUndo & UndoRecord,
+  { resized, hasCarriedZones, revision, took }: ResizeUndo & UndoRecord,
   uid: string,
 ): Refused | null {
-  const node = context.space.node(resized.id)
-  if (node === null) return null
-  const { network } = node
+  const network = context.space.node(resized.id)?.network
+  if (network === undefined) return null
   const edit =
     refuseUngrantedEdit(context, { kind: 'network', id: network.id }) ??
     checkRevision(revisionAsLeft(context, network, revision, uid), network.revision) ??
     bringBack(context, 'step', editOf(resized), { revision })
   if (isFailure(edit)) return edit
   const carried: CarryRequest = { carry: hasCarriedZones ? ['zones'] : [], leavesZones: true }
-  // Entries of a parent that has been deleted since must not end up outside all networks.
-  const canReturn = node.parent !== null || hadNoParent
-  const lastIds = (canReturn && took?.find(taken => taken.kind === 'contents')) || null
+  const lastIds = took?.find(taken => taken.kind === 'contents') ?? null
   // The network stays with its source, as in the step itself.
   context.sourceId = network.sourceId ?? null
   context.isReverting = true
@@ -93,7 +88,7 @@ function resizeAndEdit(
     const run = () => refuseUngranted(context, command) ?? resizeNetwork(context, command)
     if (lastIds === null) return run()
     const node = context.space.node(step.id) as NetworkNode
-    return shrinkWithoutAdopted(context, node, { former: cidr, lastIds }, run)
+    return returnAdopted(context, node, { former: cidr, lastIds }, run)
   }
   const edit = (): Decision =>
     refuseUngranted(context, editOf(step)) ?? applyEdit(context, editOf(step))

@@ -70,8 +70,6 @@ export type ResizeUndo = {
   readonly resized: ResizeStep
   /** Set if zones followed the network, so that they return with it. */
   readonly hasCarriedZones?: true
-  /** Set if no network lay around it, so that what it adopted may return to being outside all networks. */
-  readonly hadNoParent?: true
 }
 /** The undo only brings back what the step took. */
 export type ClearUndo = { readonly cleared: true }
