@@ -96,6 +96,8 @@ export function decodeHeader(line: Buffer): BackupHeader {
   const isValid =
     counts.every(count => Number.isSafeInteger(count) && (count as number) >= 0) &&
     texts.every(text => typeof text === 'string') &&
+    // A restore continues with the next term.
+    term !== Number.MAX_SAFE_INTEGER &&
     value.chunk_bytes === CHUNK_BYTES &&
     !Number.isNaN(timeMs)
   if (!isValid) throw headerDamaged(line)

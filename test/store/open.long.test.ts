@@ -65,6 +65,11 @@ const damages: readonly { what: string; do: (directory: string) => void; error: 
     error: /has schema 99, and this program knows schemas up to \d+: start the version/,
   },
   {
+    what: 'the schema version is negative',
+    do: directory => alter(directory, 'PRAGMA user_version = -2000000000'),
+    error: /is damaged: its schema version is -2000000000/,
+  },
+  {
     what: 'the file is from another program',
     do: directory => alter(directory, 'PRAGMA application_id = 1'),
     error: /is a database of another program \(application id 1\)/,

@@ -162,9 +162,10 @@ function reversesBetween(newer: number, older: number): Reverse[] {
   return parts
 }
 
-/** The file's schema version. @throws a readable error if a newer release wrote the file */
+/** The file's schema version. @throws a readable error if it is damaged, or a newer release wrote the file */
 export function schemaOf(db: Database): number {
   const version = db.pragma('user_version', { simple: true }) as number
+  if (version < 0) throw new Error(`${db.name} is damaged: its schema version is ${version}.`)
   if (version > SCHEMA_VERSION) {
     throw new Error(
       `${db.name} has schema ${version}, and this program knows schemas up to ${SCHEMA_VERSION}: start the version of ipam that wrote it, or a newer one.`,

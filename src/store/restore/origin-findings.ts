@@ -2,12 +2,11 @@
 // identity. The history does not cover them, so no other check would notice their damage.
 import { CHANGES_PER_REVISION } from '../../ledger/index.js'
 import type { CheckFinding } from '../check/findings.js'
+import { isClusterIdentity } from './identity-shape.js'
 import { REVISIONS_SKIPPED, readStateFile } from './new-cluster-state.js'
 
 /** Above this index, the new cluster's changes would have no position in the history. */
 const INDEX_MAX = Number.MAX_SAFE_INTEGER / CHANGES_PER_REVISION - REVISIONS_SKIPPED - 1
-
-type Fields = Readonly<Record<string, unknown>>
 
 export function originFindings(databasePath: string): CheckFinding[] {
   const { applied, cluster, timeMs } = readStateFile(databasePath)
@@ -24,21 +23,4 @@ export function originFindings(databasePath: string): CheckFinding[] {
 
 function isDate(timeMs: number): boolean {
   return !Number.isNaN(new Date(timeMs).getTime())
-}
-
-function isClusterIdentity(cluster: Fields): boolean {
-  const { clusterId, clusterUuid, members, removed = [], idSpace = '' } = cluster
-  const { commandVersion = 1 } = cluster
-  return (
-    [clusterId, commandVersion].every(Number.isSafeInteger) &&
-    [clusterUuid, idSpace].every(uuid => typeof uuid === 'string') &&
-    Array.isArray(members) &&
-    members.every(isMember) &&
-    Array.isArray(removed) &&
-    removed.every(Number.isSafeInteger)
-  )
-}
-
-function isMember(member: Fields | null): boolean {
-  return Number.isSafeInteger(member?.nodeId) && typeof member?.raftAddress === 'string'
 }

@@ -154,6 +154,10 @@ t.test('damage that the history does not cover is reported, and is not restored'
   await t.rejects(restore(noUuid), {
     message: /nothing was restored: columns: The cluster identity/,
   })
+  const noTime = await edited(
+    "UPDATE state SET cluster = json_set(cluster, '$.longestLeaseMs', 'a')",
+  )
+  t.match((await checkBackup(noTime)).state, { ok: false, findings: [{ message }] })
   await t.rejects(restore(await edited('UPDATE state SET cluster = NULL')), {
     message: /never belonged to a cluster/,
   })
