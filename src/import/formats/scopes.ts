@@ -8,7 +8,7 @@ import {
   parseCidr,
   usableRange,
 } from '../../ledger/index.js'
-import { IMPORTED_TAG, isFailure } from '../../lib/index.js'
+import { firstAtOrAfter, IMPORTED_TAG, isFailure } from '../../lib/index.js'
 import { readAddress } from '../cells/address-cell.js'
 import { cidrOf } from '../cells/cidr-cell.js'
 import { excerptOf } from '../cells/field-limits.js'
@@ -80,11 +80,18 @@ export function holesOf(ranges: readonly RawRange[], rows: RowEmitter): ParsedRa
   return asHoles(ranges)
 }
 
-/** Without those that are no range. */
+/** In ascending order, without those that are no range. Holes that overlap are joined. */
 export function asHoles(ranges: readonly RawRange[]): ParsedRange[] {
-  return ranges
+  const sorted = ranges
     .flatMap(hole => parseRange(hole) ?? [])
     .sort((one, other) => (one.first < other.first ? -1 : 1))
+  const holes: ParsedRange[] = []
+  for (const hole of sorted) {
+    const previous = holes.at(-1)
+    if (previous === undefined || hole.first > previous.last) holes.push(hole)
+    else if (hole.last > previous.last) holes[holes.length - 1] = { ...previous, last: hole.last }
+  }
+  return holes
 }
 
 /** Refuses the row if the text is not a network. */
@@ -183,14 +190,18 @@ export function addDynamicRange(
     else rows.range(range.row, { first, last, ...common })
 }
 
-/** What is left of a range. @param holes in ascending order */
+/** What is left of a range. @param holes from `asHoles` */
 export function piecesOf(range: RawRange, holes: readonly ParsedRange[]): RawRange[] {
   const whole = parseRange(range)
   if (whole === null) return []
   const [{ family }, pieces]: [ParsedRange, RawRange[]] = [whole, []]
   let from = whole.first
+  const inside = holes.slice(
+    firstAtOrAfter(holes, whole.first, hole => hole.last),
+    firstAtOrAfter(holes, whole.last + 1n, hole => hole.first),
+  )
   // An extra hole just past the end closes the last piece.
-  for (const hole of [...holes, { first: whole.last + 1n, last: whole.last + 1n }]) {
+  for (const hole of [...inside, { first: whole.last + 1n, last: whole.last + 1n }]) {
     const last = hole.first - 1n < whole.last ? hole.first - 1n : whole.last
     if (last >= from)
       pieces.push({

@@ -9,6 +9,7 @@ import {
   macTest,
   named,
   not,
+  ORDINARY,
   STATIC,
 } from './conditions.js'
 import type { Lose } from './losses.js'
@@ -33,7 +34,7 @@ export type Denials = {
 
 /** Whether a rule can keep out just these clients. */
 export function canKeepOut(when: Condition, { form, isPartial }: Workshop): boolean {
-  return form.matchesOf(when) !== null && !(isPartial && holdsFor(when, {}) !== false)
+  return form.matchesOf(when) !== null && !(isPartial && holdsFor(when, ORDINARY) !== false)
 }
 
 /** @param statics all of the subnet, as a rule denies them too */

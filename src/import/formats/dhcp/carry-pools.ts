@@ -1,7 +1,7 @@
 // Turns who may use which pool into rules with ranges: one for each set of pools that some client may use.
 import { RULES_MAX } from '../../../lib/index.js'
 import { canKeepOut, type Workshop } from './carry-denials.js'
-import { allOf, anyOf, type Condition, holdsFor, not, STATIC } from './conditions.js'
+import { allOf, anyOf, type Condition, holdsFor, not, ORDINARY, STATIC } from './conditions.js'
 import { type Draft, draftsOf } from './rule-list.js'
 import { harms, isBar, type Setting, type Settings } from './settings.js'
 import type { FileHost } from './static-addresses.js'
@@ -99,7 +99,7 @@ function draftsOfCells(
     !hasClosed &&
     served.find(
       ({ when, pools }) =>
-        (served.length === 1 || holdsFor(when, {})) &&
+        (served.length === 1 || holdsFor(when, ORDINARY)) &&
         pools.every(pool => used.indexOf(pool) === used.lastIndexOf(pool)),
     )
   const drafts: Draft[] = []

@@ -43,6 +43,13 @@ const USUAL_OPTIONS = [50, 51, 53, 54, 55, 57]
 const FREQUENT_OPTIONS = [12, 61, 81, 82]
 const TOKENS_MAX = 2000
 const SIZE_MAX = 500
+/** `anyOf` leaves a longer list as it is, or a chain of `elsif` would copy it for each branch. No rule has room for it. */
+const MERGED_PATTERNS_MAX = 1024
+/** The results for smaller conditions are not worth keeping. */
+const KEPT_SIZE_MIN = 4
+
+/** A client that sends none of the options that a file may test. */
+export const ORDINARY: Client = {}
 
 /** A feature that iPXE names in option 175. Most builds have it, and would otherwise be told to load iPXE again. */
 export const IPXE_FEATURE: Condition = { all: [{ option: 175 }, { not: 'few' }] }
@@ -98,11 +105,13 @@ export function allOf(conditions: readonly Condition[]): Condition {
   return size > SIZE_MAX ? 'unknown' : joined
 }
 
-/** Tests of one trait become one, so that a list of hosts may have any length. */
+/** Short tests of one trait become one, so that a list of hosts may have any length. */
 export function anyOf(conditions: readonly Condition[]): Condition {
   const groups = new Map<Condition | Trait, Condition[]>()
   for (const one of new Set(conditions)) {
-    const key = typeof one === 'object' && 'trait' in one ? one.trait : one
+    const isShortList =
+      typeof one === 'object' && 'trait' in one && one.patterns.size <= MERGED_PATTERNS_MAX
+    const key = isShortList ? one.trait : one
     if (!groups.get(key)?.push(one)) groups.set(key, [one])
   }
   const joined = [...groups].map(([key, group]) =>
@@ -137,14 +146,51 @@ export function namesIn(condition: Condition, isDenied = false): string[] {
   return 'all' in condition ? condition.all.flatMap(one => namesIn(one, isDenied)) : []
 }
 
+type Question<Subject, Answer> = (condition: Condition, subject: Subject) => Answer
+
+/** Each branch of a chain contains the conditions of all earlier ones, and each host and subnet asks about them again. */
+function keepingAnswers<Subject extends object, Answer>(
+  ask: Question<Subject, Answer>,
+): Question<Subject, Answer> {
+  const bySubject = new WeakMap<Subject, WeakMap<object, Answer>>()
+  return (condition, subject) => {
+    if (typeof condition !== 'object' || sizeOf(condition) < KEPT_SIZE_MIN)
+      return ask(condition, subject)
+    const answers = bySubject.getOrInsertComputed(subject, () => new WeakMap())
+    return answers.getOrInsertComputed(condition, () => ask(condition, subject))
+  }
+}
+
+const macTesters = new WeakMap<object, boolean>()
+
+function testsMac(condition: Condition): boolean {
+  if (typeof condition !== 'object' || 'option' in condition) return false
+  if ('not' in condition) return testsMac(condition.not)
+  if ('trait' in condition) return condition.trait === 'mac'
+  return macTesters.getOrInsertComputed(condition, () => condition.all.some(testsMac))
+}
+
+/** The MAC is in hex, without colons. */
+type StaticHost = { readonly mac: string }
+const ANY_HOST: StaticHost = { mac: '' }
+/** Hosts are handled one after another, so the answers for one are kept until the next. */
+let lastHost = ANY_HOST
+
 /** What is left to ask of a client with this MAC and a static address. */
 export function givenStatic(condition: Condition, mac: string): Condition {
-  if (typeof condition !== 'object' || 'option' in condition) return condition
-  if ('not' in condition) return not(givenStatic(condition.not, mac))
-  if ('all' in condition) return allOf(condition.all.map(one => givenStatic(one, mac)))
-  if (condition.trait === 'mac') return isCovered(mac.replaceAll(':', ''), condition.patterns)
-  return [KNOWN, DECLARED, STATIC].includes(condition) || condition
+  if (typeof condition !== 'object') return condition
+  const hex = mac.replaceAll(':', '')
+  if (lastHost.mac !== hex) lastHost = { mac: hex }
+  return givenHost(condition, testsMac(condition) ? lastHost : ANY_HOST)
 }
+
+const givenHost: Question<StaticHost, Condition> = keepingAnswers((condition, host) => {
+  if (typeof condition !== 'object' || 'option' in condition) return condition
+  if ('not' in condition) return not(givenHost(condition.not, host))
+  if ('all' in condition) return allOf(condition.all.map(one => givenHost(one, host)))
+  if (condition.trait === 'mac') return isCovered(host.mac, condition.patterns)
+  return [KNOWN, DECLARED, STATIC].includes(condition) || condition
+})
 
 export function isSameCondition(one: Condition, other: Condition): boolean {
   if (one === other || typeof one !== 'object' || typeof other !== 'object') return one === other
@@ -159,7 +205,7 @@ export function isSameCondition(one: Condition, other: Condition): boolean {
 }
 
 /** null if it cannot be told. */
-export function holdsFor(condition: Condition, client: Client): boolean | null {
+export const holdsFor: Question<Client, boolean | null> = keepingAnswers((condition, client) => {
   if (typeof condition !== 'object') return condition === 'unknown' ? null : condition === true
   if ('not' in condition) {
     const holds = holdsFor(condition.not, client)
@@ -175,15 +221,17 @@ export function holdsFor(condition: Condition, client: Client): boolean | null {
   if (sent === undefined || hex === undefined) return sent !== undefined
   if (within === 'anywhere') return Buffer.from(sent, 'hex').includes(hex, 0, 'hex')
   return sent.slice(2 * within[0], 2 * (within[0] + within[1])) === hex
-}
+})
 
 /** Whether each of its tests is met by one of these clients, so that trying them all shows what it does. */
-export function isShownBy(condition: Condition, clients: readonly Client[]): boolean {
-  if (typeof condition !== 'object') return typeof condition === 'boolean'
-  if ('not' in condition) return isShownBy(condition.not, clients)
-  if ('all' in condition) return condition.all.every(one => isShownBy(one, clients))
-  return clients.some(client => holdsFor(condition, client))
-}
+export const isShownBy: Question<readonly Client[], boolean> = keepingAnswers(
+  (condition, clients) => {
+    if (typeof condition !== 'object') return typeof condition === 'boolean'
+    if ('not' in condition) return isShownBy(condition.not, clients)
+    if ('all' in condition) return condition.all.every(one => isShownBy(one, clients))
+    return clients.some(client => holdsFor(condition, client))
+  },
+)
 
 export type Grammar = {
   /** In dhcpd, `and` binds no tighter than `or`. */
@@ -195,16 +243,42 @@ export type Grammar = {
 /** Reads `and`, `or`, `not` and brackets. */
 export function readCondition(tokens: readonly string[], grammar: Grammar): Condition {
   if (tokens.length > TOKENS_MAX) return 'unknown'
+  const ends = groupEndsOf(tokens)
+  const isWord = (at: number, word: string): boolean => tokens[at]?.toLowerCase() === word
+  const operand = (from: number, to: number): Condition => {
+    if (from < to && isWord(from, 'not')) return not(operand(from + 1, to))
+    if (tokens[from] === '(' && ends[from] === to - 1) return expression(from + 1, to - 1)
+    return grammar.test(tokens.slice(from, to).join(' '))
+  }
+  const expression = (from: number, to: number): Condition => {
+    const operators: number[] = []
+    for (let at = from; at < to; at = (ends[at] ?? to) + 1)
+      if (isWord(at, 'or') || isWord(at, 'and')) operators.push(at)
+    let alternatives: Condition = false
+    let current = operand(from, operators[0] ?? to)
+    for (const [n, at] of operators.entries()) {
+      const next = operand(at + 1, operators[n + 1] ?? to)
+      if (isWord(at, 'and')) current = allOf([current, next])
+      else if (grammar.isLeftToRight) current = anyOf([current, next])
+      else {
+        alternatives = anyOf([alternatives, current])
+        current = next
+      }
+    }
+    return alternatives === false ? current : anyOf([alternatives, current])
+  }
+  return expression(0, tokens.length)
+}
+
+/** For a bracket, the index of its partner, if it has one. For any other token, its own index. */
+function groupEndsOf(tokens: readonly string[]): (number | undefined)[] {
+  const ends: (number | undefined)[] = []
+  const nextAtDepth = new Map<number, number>()
   let depth = 0
-  const outer = tokens.map(token => {
-    depth += token === '(' ? 1 : token === ')' ? -1 : 0
-    return depth === 0 ? token.toLowerCase() : ''
-  })
-  const part = (from: number, to?: number) => readCondition(tokens.slice(from, to), grammar)
-  const [or, and] = [outer.lastIndexOf('or'), outer.lastIndexOf('and')]
-  if (or > (grammar.isLeftToRight ? and : -1)) return anyOf([part(0, or), part(or + 1)])
-  if (and >= 0) return allOf([part(0, and), part(and + 1)])
-  if (outer[0] === 'not') return not(part(1))
-  if (tokens[0] === '(' && outer.indexOf(')') === tokens.length - 1) return part(1, -1)
-  return grammar.test(tokens.join(' '))
+  for (let at = tokens.length - 1; at >= 0; at--) {
+    nextAtDepth.set(depth, at)
+    depth += tokens[at] === ')' ? 1 : tokens[at] === '(' ? -1 : 0
+    ends.push(nextAtDepth.get(depth))
+  }
+  return ends.reverse()
 }

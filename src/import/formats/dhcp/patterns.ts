@@ -41,6 +41,24 @@ export function wildIn(patterns: ReadonlySet<string>): readonly string[] {
   return wild
 }
 
+/** The patterns that fix only the beginning are looked up by their length, because a list of vendors may be long. */
+type WildIndex = { readonly prefixLengths: readonly number[]; readonly others: readonly string[] }
+
+const wildIndexes = new WeakMap<ReadonlySet<string>, WildIndex>()
+
+function indexOf(patterns: ReadonlySet<string>): WildIndex {
+  const isPrefix = (pattern: string): boolean => pattern.indexOf('*') === pattern.length - 1
+  const wild = wildIn(patterns)
+  const prefixLengths = [...new Set(wild.filter(isPrefix).map(prefix => prefix.length - 1))]
+  return { prefixLengths, others: wild.filter(pattern => !isPrefix(pattern)) }
+}
+
 export function isCovered(inner: string, patterns: ReadonlySet<string>): boolean {
-  return patterns.has(inner) || wildIn(patterns).some(outer => covers(outer, inner))
+  if (patterns.has(inner)) return true
+  if (wildIn(patterns).length === 0) return false
+  const { prefixLengths, others } = wildIndexes.getOrInsertComputed(patterns, indexOf)
+  return (
+    prefixLengths.some(length => patterns.has(`${inner.slice(0, length)}*`)) ||
+    others.some(outer => covers(outer, inner))
+  )
 }

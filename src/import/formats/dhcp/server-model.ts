@@ -26,6 +26,7 @@ import {
   type Settings,
   type Source,
   settingsOf,
+  spreadCountOf,
   winnerOf,
 } from './settings.js'
 import { type FileHost, type Home, StaticAddresses } from './static-addresses.js'
@@ -60,6 +61,8 @@ type Others = { readonly guests: Guests; readonly known: Condition; readonly dec
 const realmsOf = ({ realms = [undefined] }: Subnet) => realms
 const lacksMac = ({ mac }: FileHost) => mac === null
 const MASK = 1
+/** Picking out a setting or comparing a range takes this share of the time for reading a setting. */
+export const COMPARISON_SHARE = 1 / 16
 
 export class Site<Of extends Subnet = Subnet> {
   readonly losses = new Losses()
@@ -128,11 +131,16 @@ export class Site<Of extends Subnet = Subnet> {
 
   finish(): void {
     const hostsOf = Map.groupBy(this.#hosts, host => this.subnetAt(host.ip))
+    this.#refuseEarly(hostsOf)
     const homeless = hostsOf.get(null) ?? []
     const realms = new Set([...this.#subnets.values()].flatMap(realmsOf))
     const isGuest = ({ ip, realm }: FileHost) => ip === null && realms.has(realm)
     const guests = new Guests(
-      homeless.filter(isGuest).map(host => ({ host, settings: host.settings(null) })),
+      homeless.filter(isGuest).map(host => {
+        const settings = host.settings(null)
+        this.spend(settings.length)
+        return { host, settings }
+      }),
       new Set(this.#hosts.flatMap(({ ip, mac }) => (ip === null ? [] : mac))),
     )
     const known = anyOf([...homeless, ...this.#hosts.filter(lacksMac)].map(identityOf))
@@ -174,6 +182,14 @@ export class Site<Of extends Subnet = Subnet> {
     if (this.rows.count > 0) this.rows.notes.push(...this.ignored.notes)
   }
 
+  /** Reading the settings takes minutes, but counting those that subnets and their hosts inherit is quick. */
+  #refuseEarly(hostsOf: ReadonlyMap<Of | null, readonly Host<Of>[]>): void {
+    const before = this.#settingsRead
+    for (const subnet of this.#subnets.values())
+      this.spend((1 + (hostsOf.get(subnet)?.length ?? 0)) * subnet.settings().length)
+    this.#settingsRead = before
+  }
+
   #loseHomeless(host: Host<Of>): void {
     const home: Home = {
       ...{ gateway: null, customFields: {}, settings: new Map(), cidr: null, pinned: new Set() },
@@ -210,8 +226,7 @@ export class Site<Of extends Subnet = Subnet> {
     const statics = hosts.filter(host => !lacksMac(host))
     const denialsOf = (host: Host<Of>) => {
       const all = host.settings(subnet)
-      // Picking them out takes a fraction of the time for reading them.
-      this.spend(all.length / 16)
+      this.spend(all.length * COMPARISON_SHARE)
       return { host, denials: settingsOf(all.filter(({ key }) => isDenial(key))) }
     }
     const form = new NormalForm({ known, declared, static: false }, this.#effort)
@@ -240,7 +255,7 @@ export class Site<Of extends Subnet = Subnet> {
 
   /** @param mask the subnet's, which every client gets anyway */
   #read(list: readonly Setting[], mask?: string): Settings {
-    this.spend(list.length)
+    this.spend(spreadCountOf(list))
     const settings = settingsOf(list)
     if (settings.get(MASK)?.every(({ value }) => value === mask)) settings.delete(MASK)
     return settings

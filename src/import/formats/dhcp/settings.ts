@@ -1,7 +1,14 @@
 // A statement of any DHCP server, as what it does to an answer; and which of several statements count.
 import { type Clause, clause } from '../../clauses/clause.js'
 import type { AnswerPart, LossKind } from '../../loss.js'
-import { allOf, type Client, type Condition, holdsFor, isSameCondition } from './conditions.js'
+import {
+  allOf,
+  type Client,
+  type Condition,
+  holdsFor,
+  isSameCondition,
+  ORDINARY,
+} from './conditions.js'
 import { type Encoded, hexOf } from './option-values.js'
 
 export type Source = { readonly row: number | null; readonly statement: string }
@@ -121,7 +128,10 @@ export function settingsOf(list: readonly Setting[]): Settings {
 }
 
 /** By default for an ordinary client. */
-export function winnerOf(chain: readonly Setting[] = [], client: Client = {}): Setting | undefined {
+export function winnerOf(
+  chain: readonly Setting[] = [],
+  client: Client = ORDINARY,
+): Setting | undefined {
   return chain.findLast(({ when }) => holdsFor(when, client))
 }
 
@@ -168,6 +178,12 @@ function limitLease(settings: Settings, key: Setting['key'], limit: typeof Math.
   )
 }
 
+/** How many settings the list may stand for. Each conditional `site-option-space` repeats its options. */
+export function spreadCountOf(list: readonly Setting[]): number {
+  const spaces = list.filter(({ key, when }) => key === 'other site-space' && when !== true)
+  return list.length * (1 + spaces.length)
+}
+
 /** dhcpd sends those of its `site-option-space` as plain options. */
 function spreadSiteOptions(settings: Settings): void {
   for (const { space, when } of settings.get('other site-space') ?? [])
@@ -198,11 +214,12 @@ function joinSubOptions(settings: Settings): void {
   const joined = new Map(
     outers.map(outer => [outer, variantsOf(outer, spaces.get(outer.space ?? ''), outers)]),
   )
+  const outersBySpace = Map.groupBy(outers, ({ space }) => space)
   const used = new Set([...joined.values()].flatMap(all => all.flatMap(({ pieces }) => pieces)))
   for (const [key, chain] of settings) {
     const space = spaceOf(key)
     if (space !== undefined) {
-      const parts = outers.find(outer => outer.space === space)?.parts
+      const parts = outersBySpace.get(space)?.[0]?.parts
       const left = chain.filter(one => !used.has(one) && (one.when !== true || one.value === null))
       settings.set(
         key,

@@ -34,6 +34,7 @@ type Block = { readonly kind: string; readonly source: Source; readonly settings
 /** The blocks around something, the outermost first. */
 type Path = readonly Block[]
 type DhcpdSubnet = Subnet & { readonly path: Path; readonly poolRanges: Map<Path, RawRange[]> }
+type ClassBlock = { readonly path: Path; readonly members: () => Condition }
 type Place = {
   readonly path: Path
   readonly subnet: DhcpdSubnet | null
@@ -67,7 +68,8 @@ class DhcpdReader {
   readonly #statements: DhcpdStatements
   readonly #classes: DhcpdClasses
   /** By the name of a class: its own block, and then those of its subclasses, which win. */
-  readonly #classBlocks = new Map<string, { path: Path; members: () => Condition }[]>()
+  readonly #classBlocks = new Map<string, ClassBlock[]>()
+  #settingClasses: readonly ClassBlock[] | undefined
   /** A pool of a shared network stands outside its subnets. */
   readonly #looseRanges = new Map<RawRange, Path>()
   /** How many subnets are declared in each block, or are that block. */
@@ -223,18 +225,25 @@ class DhcpdReader {
       path.flatMap(block => (subnet.path.includes(block) ? [] : block.settings))
     const ofClasses =
       this.#classSettings.get(subnet) ??
-      [...this.#classBlocks.values()]
-        .reverse()
-        .flat()
-        .flatMap(({ path, members }) => {
-          const when = members()
-          return beyond(path).map(one => ({ ...one, when: allOf([when, one.when]) }))
-        })
+      this.#classesWithSettings().flatMap(({ path, members }) => {
+        const when = members()
+        return beyond(path).map(one => ({ ...one, when: allOf([when, one.when]) }))
+      })
     this.#classSettings.set(subnet, ofClasses)
     const own = subnet.path.flatMap(({ settings }) => settings)
     const all = [...dhcpdDefaults, ...own, ...beyond(pool), ...ofClasses, ...beyond(host)]
     // Without a range, strangers get nothing here either.
     return subnet.poolRanges.size > 0 ? all : all.filter(({ key }) => key !== UNKNOWN_CLIENTS)
+  }
+
+  /** The weakest first. Call it only when the whole file is read. */
+  #classesWithSettings(): readonly ClassBlock[] {
+    this.#settingClasses ??= [...this.#classBlocks.values()]
+      .reverse()
+      .flat()
+      .filter(({ path }) => path.slice(1).some(({ settings }) => settings.length > 0))
+    this.#site.spend(this.#settingClasses.length)
+    return this.#settingClasses
   }
 
   #readHost(host: Statement, source: Source, path: Path): void {

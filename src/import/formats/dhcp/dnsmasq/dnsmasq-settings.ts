@@ -5,10 +5,18 @@ import { cidrOf } from '../../../cells/cidr-cell.js'
 import { clause } from '../../../clauses/clause.js'
 import type { LostHost } from '../../../loss.js'
 import type { RawRange } from '../../scopes.js'
-import { allOf, anyOf, type Condition, givenStatic, holdsFor, not } from '../conditions.js'
+import {
+  allOf,
+  anyOf,
+  type Condition,
+  givenStatic,
+  holdsFor,
+  not,
+  ORDINARY,
+} from '../conditions.js'
 import type { Lose } from '../losses.js'
 import { hexOf, hexOfAddress, textOf, UNREADABLE } from '../option-values.js'
-import { endsOf, type Site } from '../server-model.js'
+import { COMPARISON_SHARE, endsOf, type Site } from '../server-model.js'
 import {
   type Harm,
   harms,
@@ -84,6 +92,7 @@ export class DnsmasqSettings {
   readonly tags: DnsmasqTags
   /** The weakest first. */
   readonly #lines: readonly Tagged[]
+  readonly #domains: readonly Domain[]
   readonly #servesDns: boolean
   /** Most hosts have the same tags. */
   readonly #known = new Map<string, Setting[]>()
@@ -107,6 +116,9 @@ export class DnsmasqSettings {
       .filter(({ name, statement }) => SETTING.test(name) && !statement.includes('option6:'))
       .map(taggedOf)
       .sort((one, other) => rankOf(one) - rankOf(other))
+    this.#domains = this.#lines.flatMap(({ line }) =>
+      line.name === 'domain' ? domainOf(line) : [],
+    )
   }
 
   /** Lists or notes a line, unless it is a setting. */
@@ -133,7 +145,8 @@ export class DnsmasqSettings {
 
   /** What the clients of all these ranges, which lie in one subnet, have in common. */
   of(ranges: readonly Range[]): Setting[] {
-    const isOpen = (range: Range) => range.pool !== null && holdsFor(this.#clientsOf(range), {})
+    const isOpen = (range: Range) =>
+      range.pool !== null && holdsFor(this.#clientsOf(range), ORDINARY)
     const main = (ranges.find(isOpen) ?? ranges[0]) as Range
     const tags = this.#tagsOf(main).filter(tag =>
       ranges.every(range => this.#tagsOf(range).includes(tag)),
@@ -170,15 +183,17 @@ export class DnsmasqSettings {
       .flatMap(value => hostSettingsOf(value, line))
     const at = { first: ip ?? '', last: ip ?? '' }
     const tags = [...tagsOfHost(line), 'known']
+    this.site.spend(ranges.length * COMPARISON_SHARE)
+    const span = spanOf(at)
     const around =
-      ranges.findLast(({ pool }) => pool && within(at, pool) === true) ??
+      ranges.findLast(({ pool }) => pool && within(span, spanOf(pool)) === true) ??
       ranges.findLast(({ pool }) => pool === null)
     // Outside all ranges, it gets the settings of the last one whose tags it has.
     const choices = (around ? [around] : ranges.toReversed().slice(0, CHOICES_MAX)).map(range => {
       const when = this.#clientsOf(range, tags)
       return { range, when: mac === null ? when : givenStatic(when, mac) }
     })
-    const { range } = choices.find(({ when }) => holdsFor(when, {})) ?? choices[0] ?? {}
+    const { range } = choices.find(({ when }) => holdsFor(when, ORDINARY)) ?? choices[0] ?? {}
     if (range !== undefined) {
       const leases = choices.flatMap(({ range: other, when }, n) => {
         const earlier = anyOf(choices.slice(0, n).map(choice => choice.when))
@@ -214,9 +229,8 @@ export class DnsmasqSettings {
 
   #settingsWith(range: Range, tags: readonly string[], addresses: Ends | null): Setting[] {
     const { line, cidr, self, broadcast = endsOf(cidr).last } = range
-    const domains = this.#lines.flatMap(one =>
-      one.line.name === 'domain' ? domainOf(one.line, addresses ?? endsOf(cidr)) : [],
-    )
+    const inner = spanOf(addresses ?? endsOf(cidr))
+    const domains = this.#domains.map(domainAt => domainAt(inner))
     const key = [line.row, ...tags].join()
     let settings = this.#known.get(key)
     if (settings === undefined) {
@@ -334,20 +348,32 @@ function hostSettingsOf(value: string, line: Line): Setting[] {
 }
 
 type Ends = Pick<RawRange, 'first' | 'last'>
+/** null unless both ends are IPv4 addresses. */
+type Span = { readonly from: number; readonly to: number } | null
+type Domain = (addresses: Span) => Setting
 
 /** `domain=NAME`, which may be only for a network, a range or an interface. */
-function domainOf(line: Line, addresses: Ends): Setting {
+function domainOf(line: Line): Domain {
   const [name = '', first, last = first] = line.values
   const one = setting(15, name === '#' ? UNREADABLE : hexOf(name), line)
-  if (first === undefined) return one
-  if (first.includes(':')) return { ...one, when: false }
+  if (first === undefined) return () => one
+  if (first.includes(':')) return () => ({ ...one, when: false })
   const cidr = cidrOf(first)
-  return { ...one, when: within(addresses, cidr ? endsOf(cidr) : { first, last: String(last) }) }
+  const outer = spanOf(cidr ? endsOf(cidr) : { first, last: String(last) })
+  return addresses => ({ ...one, when: within(addresses, outer) })
 }
 
-function within(inner: Ends, outer: Ends): Condition {
-  const ends = [inner.first, inner.last, outer.first, outer.last]
-  if (!ends.every(end => isIPv4(end))) return 'unknown'
-  const [from = 0, to = 0, first = 0, last = 0] = ends.map(end => parseIpv4(end))
-  return to >= first && from <= last && ((from >= first && to <= last) || 'few')
+/** Each host is compared with all ranges of its subnet. */
+const spans = new WeakMap<Ends, Span>()
+
+function spanOf(ends: Ends): Span {
+  return spans.getOrInsertComputed(ends, ({ first, last }) =>
+    isIPv4(first) && isIPv4(last) ? { from: parseIpv4(first), to: parseIpv4(last) } : null,
+  )
+}
+
+function within(inner: Span, outer: Span): Condition {
+  if (inner === null || outer === null) return 'unknown'
+  if (inner.to < outer.from || inner.from > outer.to) return false
+  return (inner.from >= outer.from && inner.to <= outer.to) || 'few'
 }

@@ -41,7 +41,7 @@ export class DnsmasqTags {
   ])
   readonly #ofRanges = new Set<string>()
   readonly #derived: readonly Line[]
-  readonly #interfaces: readonly string[]
+  readonly #interfaces: ReadonlySet<string>
 
   /** The hosts without an address that have a whole MAC. */
   readonly #exact: Condition
@@ -55,7 +55,9 @@ export class DnsmasqTags {
     const macs = lines.filter(isGuest).flatMap(({ values }) => values.filter(one => MAC.test(one)))
     this.#exact = anyOf(macs.filter(mac => !mac.includes('*')).map(macTestOf))
     this.#derived = lines.filter(({ name }) => name === 'tag-if')
-    this.#interfaces = lines.flatMap(({ name, values }) => (name === 'interface' ? values : []))
+    this.#interfaces = new Set(
+      lines.flatMap(({ name, values }) => (name === 'interface' ? values : [])),
+    )
     for (const name of others) this.#ofRanges.add(name)
     for (const line of lines) {
       const { name, values } = line
@@ -111,9 +113,9 @@ export class DnsmasqTags {
 
   /** A request also has the name of the interface on which it came in. */
   #isInterface(tag: string): Condition {
-    if (this.#interfaces.length > 0 && this.#interfaces.every(name => name === tag)) return true
+    if (this.#interfaces.size === 1 && this.#interfaces.has(tag)) return true
     if (this.#ofRanges.has(tag)) return false
-    return this.#interfaces.includes(tag) || tag.endsWith('*') ? 'unknown' : 'few'
+    return this.#interfaces.has(tag) || tag.endsWith('*') ? 'unknown' : 'few'
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { type OptionDefinition, standardOption } from '../../../../lib/index.js'
 import { clause } from '../../../clauses/clause.js'
-import { type JsonObject, stringIn } from '../../json-values.js'
+import { type JsonObject, objectsIn, stringIn } from '../../json-values.js'
 import { type Encoded, encodeOption, hexOf, plainSpelling, readHex } from '../option-values.js'
 import { harms, lostSetting, type Setting, type Source, setting, subOption } from '../settings.js'
 
@@ -16,20 +16,35 @@ const TYPES = new Map([
   ['fqdn', 'name'],
 ])
 
-/** @param definitions the entries of `option-def` */
+const definitionIndexes = new WeakMap<JsonObject, ReadonlyMap<string, JsonObject>>()
+
+const keyOf = (space: unknown, nameOrCode: unknown): string => JSON.stringify([space, nameOrCode])
+
+/** The entries of `option-def`, by their name and by their code. The first of two wins. */
+function definitionsIn(level: JsonObject): ReadonlyMap<string, JsonObject> {
+  return definitionIndexes.getOrInsertComputed(level, () => {
+    const index = new Map<string, JsonObject>()
+    for (const one of objectsIn(level['option-def'])) {
+      const space = one.space ?? MAIN_SPACE
+      if (typeof space !== 'string') continue
+      if (typeof one.name === 'string') index.getOrInsert(keyOf(space, one.name), one)
+      if (typeof one.code === 'number') index.getOrInsert(keyOf(space, one.code), one)
+    }
+    return index
+  })
+}
+
+/** @param levels the objects whose `option-def` applies, the innermost first */
 export function keaOption(
   option: JsonObject,
-  definitions: readonly JsonObject[],
+  levels: readonly JsonObject[],
   source: Source,
 ): Setting {
   const space = stringIn(option.space) ?? MAIN_SPACE
   const [name, data] = [stringIn(option.name), (stringIn(option.data) ?? '').trim()]
   const written = typeof option.code === 'number' ? option.code : null
-  const own = definitions.find(
-    one =>
-      (one.space ?? MAIN_SPACE) === space &&
-      (written === null ? one.name === name : one.code === written),
-  )
+  const key = keyOf(space, written ?? name)
+  const own = levels.map(level => definitionsIn(level).get(key)).find(Boolean)
   const definition = own
     ? definitionOf(own)
     : space === MAIN_SPACE

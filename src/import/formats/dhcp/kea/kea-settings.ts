@@ -6,7 +6,7 @@ import { isFilled, type JsonObject, objectsIn, stringIn, stringsIn } from '../..
 import { endsOfPool } from '../../scopes.js'
 import { allOf, anyOf, type Condition, not } from '../conditions.js'
 import { encodeOption, hexOf, plainSpelling, UNREADABLE } from '../option-values.js'
-import type { Site } from '../server-model.js'
+import { COMPARISON_SHARE, type Site } from '../server-model.js'
 import {
   type Harm,
   harms,
@@ -30,9 +30,12 @@ import { keaOption } from './kea-options.js'
 type Levels = readonly JsonObject[]
 type Classes = {
   readonly membersOf: Members
-  /** The first wins. */
+  /** The names of those that are evaluated only on request. */
+  readonly onRequest: ReadonlySet<unknown>
+  /** Those that have settings. The first wins. */
   readonly all: readonly { readonly entry: JsonObject; readonly settings: readonly Setting[] }[]
 }
+type PoolSpan = { readonly pool: JsonObject; readonly first: number; readonly last: number }
 
 const DEFAULT_LEASE = setting('lease', '7200', {
   row: null,
@@ -59,6 +62,7 @@ export class KeaSettings {
   /** By the server, and by the subnet and host for which reservations make them differ. */
   readonly #classes = new Map<JsonObject, Map<unknown, Classes>>()
   readonly #reserved = new Map<JsonObject, Reserved>()
+  readonly #poolSpans = new Map<JsonObject, readonly PoolSpan[]>()
   /** The classes that reservations name. Note all before asking for settings. */
   readonly given = new Set<string>()
 
@@ -74,11 +78,11 @@ export class KeaSettings {
     const required = levels.flatMap(level =>
       stringsIn(level['require-client-classes'] ?? level['evaluate-additional-classes']),
     )
-    const ofClasses = this.#classesOf(server, realmsIn(levels), memberOf)
-      .all.filter(({ entry }) => {
-        const name = stringIn(entry.name) ?? ''
-        return !isOnRequest(entry) || required.includes(name) || memberOf.includes(name)
-      })
+    const requested = new Set([...required, ...memberOf])
+    const { all, onRequest } = this.#classesOf(server, realmsIn(levels), memberOf)
+    this.site.spend(required.length + onRequest.size)
+    const ofClasses = all
+      .filter(({ entry }) => !isOnRequest(entry) || requested.has(stringIn(entry.name) ?? ''))
       .reverse()
       .flatMap(({ settings }) => settings)
     return [
@@ -109,7 +113,7 @@ export class KeaSettings {
     if (levels === null) return this.isWhole && !('ip-address' in host) ? withoutClasses : own
     const isUsed = looksUp(levels, !('subnet' in (around[0] ?? {})))
     const memberOf = classesOfReservation(host)
-    const pools = objectsIn(levels[0]?.pools).filter(pool => isInPool(host, pool))
+    const pools = this.#poolsAround(host, levels[0] ?? {})
     if (isUsed || !this.isWhole)
       return [...this.of([...pools, ...levels], memberOf), ...withoutClasses]
     const harm: Harm = { effect: clause('row-loss-all'), parts: ['any'] }
@@ -122,6 +126,17 @@ export class KeaSettings {
   sourceOfHost(host: JsonObject): Source {
     const name = IDENTIFIERS.find(key => key in host) ?? 'ip-address'
     return { row: null, statement: `reservation for ${name} ${stringIn(host[name])}` }
+  }
+
+  #poolsAround(host: JsonObject, subnet: JsonObject): JsonObject[] {
+    const spans = this.#poolSpans.getOrInsertComputed(subnet, () =>
+      objectsIn(subnet.pools).map(spanOf),
+    )
+    this.site.spend(spans.length * COMPARISON_SHARE)
+    const ip = parseIpv4(stringIn(host['ip-address']) ?? '')
+    return spans
+      .filter(({ first, last }) => ip > 0 && first <= ip && ip <= last)
+      .map(({ pool }) => pool)
   }
 
   /** @param realms whose reservations count @param memberOf the classes of one host with an address */
@@ -138,9 +153,10 @@ export class KeaSettings {
       : owners.flatMap(o => [...this.#reservedBy(o)]))
       reserved.set(name, anyOf([reserved.get(name) ?? false, who]))
     const membersOf = membersIn(server, reserved, this.given)
-    const all = objectsIn(server['client-classes']).map(entry => {
+    const entries = objectsIn(server['client-classes'])
+    const all = entries.map(entry => {
       const [name, test] = [stringIn(entry.name) ?? '', stringIn(entry.test) ?? '']
-      this.site.spend(test.length)
+      this.site.spend(1 + test.length)
       const source = { row: null, statement: `class DROP ${test}`.trim() }
       const own =
         name === 'DROP'
@@ -149,8 +165,10 @@ export class KeaSettings {
       const when = membersOf(name)
       return { entry, settings: own.map(one => ({ ...one, when: allOf([when, one.when]) })) }
     })
-    known.set(key, { membersOf, all })
-    return { membersOf, all }
+    const onRequest = new Set(entries.filter(isOnRequest).map(({ name }) => name))
+    const classes = { membersOf, onRequest, all: all.filter(({ settings }) => settings.length > 0) }
+    known.set(key, classes)
+    return classes
   }
 
   #reservedBy(owner: JsonObject): Reserved {
@@ -170,21 +188,20 @@ export class KeaSettings {
     // A subnet on its own is chosen before any reservation is looked up.
     const isEarly = pool === null && !isShared && !server['early-global-reservations-lookup']
     const realms = realmsIn(levels).filter(owner => !isEarly && (!isShared || owner === server))
-    const { membersOf, all } = this.#classesOf(server, realms)
+    const { membersOf, onRequest } = this.#classesOf(server, realms)
     const allowed = names.map(name => {
       const when = membersOf(name)
       const isUnsure = isEarly
         ? when === false || /KNOWN$/.test(name)
         : pool === null && this.given.has(name)
-      const isNever = all.some(({ entry }) => entry.name === name && isOnRequest(entry))
-      return isUnsure || isNever ? 'few' : when
+      return isUnsure || onRequest.has(name) ? 'few' : when
     })
     const statement = `${pool === null ? '' : `pool ${pool}: `}${key} ${names.join(', ')}`
     const [source, others] = [{ row: null, statement }, not(anyOf(allowed))]
     const guard = restriction(pool === null ? 'deny' : 'bar', others, source)
     // Kea ignores a client whom the subnet of its relay's address keeps out, even if another would let it in.
     const hasSiblings =
-      'subnet' in level && levels.some(one => objectsIn(one.subnet4).length > 1 && one !== server)
+      'subnet' in level && levels.some(one => one !== server && hasSeveralSubnets(one))
     return hasSiblings ? [guard, { ...lostSetting(harms.wholeWire, source), when: 'few' }] : [guard]
   }
 
@@ -196,7 +213,6 @@ export class KeaSettings {
       row: null,
       statement: (pool ? `pool ${pool}: ` : lead) + text,
     })
-    const definitions = [object, server].flatMap(level => objectsIn(level['option-def']))
     const settings = Object.entries(object).flatMap(([name, value]) => {
       if (READ_ELSEWHERE.test(name) || !isFilled(value)) return []
       if (name !== 'option-data') return this.#member(name, object, quote)
@@ -208,7 +224,7 @@ export class KeaSettings {
           stringIn(data),
           isForced && '(always-send)',
         ]
-        return keaOption(option, definitions, quote(words.filter(Boolean).join(' ')))
+        return keaOption(option, [object, server], quote(words.filter(Boolean).join(' ')))
       })
     })
     this.#own.set(object, settings)
@@ -270,6 +286,10 @@ export class KeaSettings {
   }
 }
 
+function hasSeveralSubnets({ subnet4 }: JsonObject): boolean {
+  return Array.isArray(subnet4) && objectsIn(subnet4.slice(0, 2)).length > 1
+}
+
 const inheritedIn = (levels: Levels, name: string) => levels.find(level => name in level)?.[name]
 
 function looksUp(levels: Levels, isGlobal: boolean): unknown {
@@ -288,10 +308,9 @@ export function realmsIn(levels: Levels): JsonObject[] {
   ]
 }
 
-function isInPool(host: JsonObject, { pool }: JsonObject): boolean {
-  const { first, last } = endsOfPool(0, stringIn(pool) ?? '', '0.0.0.0/0')
-  const ip = parseIpv4(stringIn(host['ip-address']) ?? '')
-  return ip > 0 && parseIpv4(first) <= ip && ip <= parseIpv4(last)
+function spanOf(pool: JsonObject): PoolSpan {
+  const { first, last } = endsOfPool(0, stringIn(pool.pool) ?? '', '0.0.0.0/0')
+  return { pool, first: parseIpv4(first), last: parseIpv4(last) }
 }
 
 function qualified(name: string, suffix: string | null): string {
