@@ -2,13 +2,14 @@
 import { createHash } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { INPUT_CPU_MS_MAX, loadTarget } from './target.js'
+import { type FuzzTarget, INPUT_CPU_MS_MAX, loadTarget } from './target.js'
 
 export type Job = { readonly group: string; readonly folder: string; readonly cpuSeconds: number }
 export type Finding = { readonly file: string; readonly message: string }
 export type Summary = {
   results: number
   refusals: number
+  counts?: FuzzTarget['counts']
   isFinished: boolean
   readonly findings: Finding[]
 }
@@ -62,6 +63,7 @@ async function finish(): Promise<void> {
 }
 
 function saveSummary(): void {
+  summary.counts = target.counts
   writeFileSync(join(job.folder, 'summary.json'), JSON.stringify(summary))
 }
 

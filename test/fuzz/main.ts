@@ -30,6 +30,8 @@ function report(group: string, result: GroupResult): void {
     const counts = `${results} results, ${refusals} refusals, ${edges} edges covered`
     console.log(`${group}: ${counts}, ${findings.length} findings`)
   } else console.log(`FAILED  ${group} ended early. The reason and the input are in ${result.log}.`)
+  for (const [stage, count] of Object.entries(result.counts ?? {}))
+    console.log(`  ${count} ${stage}`)
   if (findings.length > 0 || !result.isFinished) process.exitCode = 1
 }
 

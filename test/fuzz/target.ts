@@ -12,6 +12,8 @@ export type FuzzTarget = {
    * Anything that it throws is a finding.
    */
   run(input: Buffer): Outcome | Promise<Outcome>
+  /** How many inputs reached each stage of the target, for the report. */
+  readonly counts?: Readonly<Record<string, number>>
   close?(): void | Promise<void>
 }
 

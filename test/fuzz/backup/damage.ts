@@ -5,6 +5,8 @@ import { connect, type Database } from '../../../src/store/open.js'
 const CELL_EDIT = /^(\w+\.\w+|\d{1,4}) (\d{1,3}) (\d{1,3}) (.+)$/
 /** `OFFSET HEX` */
 const BYTE_EDIT = /^(\d{1,7}) ((?:[0-9a-f]{2})+)$/
+/** The value that deletes the cell's row. */
+export const DELETE = 'delete'
 const SELECT_COLUMNS = `SELECT t.name || '.' || c.name FROM sqlite_schema t, pragma_table_info(t.name) c
   WHERE t.type = 'table' ORDER BY 1`
 /** The bytes of the file header that select the write-ahead log, which a database in memory cannot have. */
@@ -13,15 +15,25 @@ const JOURNAL_MODE = [18, 20] as const
 export class DamageableState {
   readonly #image: Buffer
   /** The columns of the tables that have rows. */
-  readonly #columns: readonly string[]
+  readonly columns: readonly string[]
+  /** The offsets of the bytes that are not zero. Most of an image is the empty space in its pages. */
+  readonly usedOffsets: readonly number[]
 
   constructor(image: Uint8Array) {
     this.#image = Buffer.from(image).fill(1, ...JOURNAL_MODE)
     const db = connect(this.#image)
     const hasRows = (name: string): boolean =>
       db.prepare(`SELECT 1 FROM ${name.split('.')[0]}`).get() !== undefined
-    this.#columns = db.prepare<[], string>(SELECT_COLUMNS).pluck().all().filter(hasRows)
+    this.columns = db.prepare<[], string>(SELECT_COLUMNS).pluck().all().filter(hasRows)
     db.close()
+    this.usedOffsets = this.#image
+      .keys()
+      .filter(offset => this.#image[offset] !== 0)
+      .toArray()
+  }
+
+  get intact(): Buffer {
+    return this.#image
   }
 
   /** @returns null if the text describes no possible edit */
@@ -35,9 +47,9 @@ export class DamageableState {
 
   #withEditedCell(edit: string): Buffer | null {
     const [, column = '', row, part, text = ''] = CELL_EDIT.exec(edit) ?? []
-    const name = this.#columns[Number(column) % this.#columns.length] ?? column
-    const value = parseJson(text)
-    if (value === undefined || !this.#columns.includes(name)) return null
+    const name = this.columns[Number(column) % this.columns.length] ?? column
+    const value = text === DELETE ? DELETE : parseJson(text)
+    if (value === undefined || !this.columns.includes(name)) return null
     const db = connect(this.#image)
     try {
       editCell(db, name, { row: Number(row), part: Number(part), value })
@@ -61,7 +73,9 @@ function editCell(db: Database, name: string, edit: CellEdit): void {
   const cells = db.prepare(`SELECT "${column}" FROM ${table} ORDER BY ${key}`).pluck().all()
   const row = edit.row % cells.length
   const where = `(${key}) = (SELECT ${key} FROM ${table} ORDER BY ${key} LIMIT 1 OFFSET ${row})`
-  db.prepare(`UPDATE ${table} SET "${column}" = ? WHERE ${where}`).run(edited(cells[row], edit))
+  const update = `UPDATE ${table} SET "${column}" = ? WHERE ${where}`
+  if (edit.value === DELETE) db.exec(`DELETE FROM ${table} WHERE ${where}`)
+  else db.prepare(update).run(edited(cells[row], edit))
 }
 
 /** Part 0 is the whole cell. Any other part is a byte of a blob, or a value inside JSON. */
@@ -73,14 +87,22 @@ function edited(cell: unknown, { part, value }: CellEdit): unknown {
     return cell
   }
   const json = typeof cell === 'string' && part > 0 ? parseJson(cell) : undefined
-  let visited = 0
-  if (typeof json === 'object')
-    return JSON.stringify(json, (_, own) => (visited++ === part ? value : own))
+  if (typeof json === 'object') return withPart(json, part % countParts(json), value)
   const isScalar = value === null || typeof value === 'number' || typeof value === 'string'
   return isScalar ? value : JSON.stringify(value)
 }
 
-function parseJson(text: string): unknown {
+function withPart(json: unknown, part: number, value: unknown): string {
+  let visited = 0
+  return JSON.stringify(json, (_, own) => (visited++ === part ? value : own))
+}
+
+function countParts(json: unknown): number {
+  if (typeof json !== 'object' || json === null) return 1
+  return Object.values(json).reduce<number>((sum, inner) => sum + countParts(inner), 1)
+}
+
+export function parseJson(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {

@@ -13,6 +13,10 @@ export function headerOf(state: Buffer): Buffer {
   return encodeHeader({ ...origin, ...position, ...content })
 }
 
+export function withField(header: Buffer, field: string, value: unknown): Buffer {
+  return Buffer.from(`${JSON.stringify({ ...JSON.parse(header.toString()), [field]: value })}\n`)
+}
+
 /** Appends the trailer that matches the header and the state, whatever they contain. */
 export function withTrailer(header: Buffer, state: Buffer): Buffer {
   const hashes: string[] = []
