@@ -9,6 +9,7 @@ export function disableBackgroundWork(): void {
   disableIndexTimer()
   disableMemoryReports()
   disableFetchKeepAlive()
+  keepCombinedSignals()
 }
 
 /** The search index has a timer that fires every second. */
@@ -34,5 +35,16 @@ function disableFetchKeepAlive(): void {
     const headers = new Headers(options?.headers)
     headers.set('connection', 'close')
     return fetch(url, { ...options, headers })
+  }
+}
+
+/** Node walks over a signal's dependants whenever the garbage collector has freed a result or source of `AbortSignal.any`. */
+function keepCombinedSignals(): void {
+  const { any } = AbortSignal
+  const kept: object[] = []
+  AbortSignal.any = sources => {
+    const combined = any.call(AbortSignal, sources)
+    kept.push(combined, sources)
+    return combined
   }
 }
