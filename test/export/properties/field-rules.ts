@@ -58,6 +58,7 @@ export const dependents: Fields = {
   vlan: 'vlan_pool',
   hostname: 'unpublished',
   type: 'options',
+  tags: 'aggregate',
   custom_fields: 'ttl_capped',
 }
 

@@ -50,6 +50,7 @@ const derivedFields: readonly RegExp[] = [
   /^(?:revision|updated_at|last_updated|serial|display|fqdn|data_type)$/,
   /^(?:fullness\..*|.*_count|.*_ips|tagged_items|utilization.*|capacity|size|free|next_ip|next_free)$/,
   /^(?:has_dhcp_settings|probing|not_served_.*|nat_outside)$/,
+  /^(?:format_display|total_values|total_vlan_ids|vid_ranges|allocated_hosts)$/,
 ]
 
 /** Each group has the names that one piece of data has in the different APIs. */
@@ -67,6 +68,8 @@ const synonyms: readonly (readonly string[])[] = [
   ['until', 'expires_at'],
   ['first', 'start_address'],
   ['last', 'end_address'],
+  ['range_start', 'min_vid', 'start'],
+  ['range_end', 'max_vid', 'end'],
 ]
 
 /** These are stored as tags, but a request that sets other tags does not name them. */
@@ -131,6 +134,10 @@ const exceptions: { readonly [reason: string]: (change: Change, write: Accepted)
     write.method === 'PUT' && write.path.endsWith('/dhcp') && row.name === write.target,
   "a network shows its VLAN's id": ({ field }, { body }) =>
     field === 'vlan_id' && body?.vid !== undefined,
+  "a VLAN group's `vid_ranges` names both ends of its range": (change, { body, target }) =>
+    body?.vid_ranges !== undefined &&
+    change.row.name === target &&
+    isOf(change, ['range_start', 'range_end']),
   "a host shows its region's name": ({ field }, { body }) =>
     field === 'region_name' && body?.region_name !== undefined,
   'a tag without a definition is listed only while it is in use, and gets an id of its own when it is edited':
@@ -175,6 +182,11 @@ const exceptions: { readonly [reason: string]: (change: Change, write: Accepted)
     method === 'DELETE' && field === 'exists' && row.name === target,
   'masks follow a resize, split or merge': ({ field }, write) =>
     isReshape(write) && EXTENT_FIELD.test(field),
+  'a zone follows a network that grows': ({ row, field, after }, { path, changes, target }) => {
+    const grown = changes.find(one => one.row.name === target && one.field === 'cidr')
+    const isZone = row.name.startsWith('zone ') && field === 'networks'
+    return path.endsWith('/resize') && isZone && String(after).includes(String(grown?.after))
+  },
   'a merge ends the second network, and gives its values to the first': (change, write) => {
     const { row, field, before } = change
     const isMergedAway = field === 'exists' && /^(?:network|aggregate) /.test(row.name)
