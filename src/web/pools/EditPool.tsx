@@ -37,8 +37,8 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
         read={readField => ({
           description: readField('description') || null,
           ...(family === 'number' && {
-            range_start: numberOrText(readField('range_start')),
-            range_end: numberOrText(readField('range_end')),
+            range_start: numberOrText(readField('range_start')) ?? '',
+            range_end: numberOrText(readField('range_end')) ?? '',
           }),
           ...(isVlanPool && { admin_value: readField('admin_value') || null }),
           ...(family === 'ip' && {
