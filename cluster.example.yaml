@@ -43,8 +43,8 @@ join: false
 # memory_bytes: 1GiB
 
 auth:
-  # Whether /api/v1 requires authentication: required or open. You must set this option if the node listens on an
-  # address other than loopback. Default: open on loopback.
+  # Whether /api/v1 requires authentication: required or open. A node that listens on an address other than loopback
+  # needs this option or http.public_url. Default: open on loopback; required if http.public_url names another host.
   core: required
   # File containing the initial password of admin. Used if IPAM_ADMIN_PASSWORD is not set. Default: generated and
   # printed once.

@@ -10,6 +10,7 @@ export {
 } from './certificate-ends.js'
 export type { AuthorityPaths, CertificatePaths, Certificates } from './certificates.js'
 export { readAuthority, readCertificates } from './certificates.js'
+export { chosenCoreAuth } from './core-auth.js'
 export { editConfigText } from './edit-config.js'
 export { formatEffectiveConfig } from './effective-config.js'
 export { decodeTextFile } from './file-text.js'

@@ -1,6 +1,7 @@
 // Merges file, environment and flags (later wins) into a validated Config. Errors name the option and its source.
 import type { AuthorityPaths, CertificatePaths } from './certificates.js'
 import { type ConfigFile, readConfigFile } from './config-file.js'
+import { chosenCoreAuth, coreAuthModeOf } from './core-auth.js'
 import { type DhcpConfig, dhcpOf } from './dhcp-options.js'
 import { type DnsConfig, dnsOf } from './dns-options.js'
 import { checkEmptyValues } from './empty-values.js'
@@ -12,14 +13,7 @@ import { hideProxyCredentials } from './proxy-url.js'
 import { readSecret, type SecretFiles, secretFilesOf } from './secret-file.js'
 import { type SharedOptions, sharedOptionsOf } from './shared-options.js'
 import { authorityOf, clientCaOf, httpTlsOf, peerTlsOf } from './tls-options.js'
-import {
-  ConfigError,
-  type HostPort,
-  hostNamesOf,
-  isLoopbackHost,
-  type NodeSpec,
-  parseHostPort,
-} from './values.js'
+import { ConfigError, type HostPort, hostNamesOf, type NodeSpec, parseHostPort } from './values.js'
 import { type WorkloadOptions, workloadsOf } from './workload-options.js'
 
 /** `buildConfig` shows which option each field comes from; option-table.ts describes the options. */
@@ -160,7 +154,8 @@ export function loadConfig(sources: ConfigSources): LoadedConfig {
   const read = readValues(sources, file, optionTable) as OptionValues
   const { recordedNode } = sources
   const listed = (read.nodes ?? []) as readonly NodeSpec[]
-  const complete = recordedNode ? { ...read, nodes: [...listed, recordedNode] } : read
+  const nodes = recordedNode ? [...listed, recordedNode] : read.nodes
+  const complete = { ...read, nodes, 'auth.core': chosenCoreAuth(read) }
   const config = buildConfig(complete, sources.environment)
   const values = withDerivedValues(complete, config)
   const unsetKeys = file.emptyKeys.filter(key => !isGiven(key, sources, file))
@@ -275,7 +270,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     join: values.join as boolean,
     holdsUpgrade: values['upgrade.hold'] as boolean,
     areAllNodesStopped: values['upgrade.all_stopped'] as boolean,
-    coreAuthMode: coreAuthentication(values['auth.core'] as Config['coreAuthMode'] | null, listen),
+    coreAuthMode: coreAuthModeOf(values, listen),
     isCoreAuthChosen: values['auth.core'] !== null,
     adminPasswordFile: values['auth.admin_password_file'] as string | null,
     accessTtlMs: values['auth.access_ttl'] as number,
@@ -359,19 +354,5 @@ function readPublicUrl(text: string | null): string | null {
   if (/^https?:\/\/[^?#\s]+$/.test(text) && URL.canParse(text)) return text.replace(/\/+$/, '')
   throw new ConfigError(
     `http.public_url must be a URL such as https://ipam.example.com, not ${JSON.stringify(text)}`,
-  )
-}
-
-/** Whether /api/v1 needs a token. Defaults to `open` (no token) on loopback; otherwise auth.core must be set. */
-function coreAuthentication(
-  chosen: Config['coreAuthMode'] | null,
-  listen: readonly HostPort[],
-): Config['coreAuthMode'] {
-  if (chosen !== null) return chosen
-  const exposed = listen.find(({ host }) => !isLoopbackHost(host))
-  if (exposed === undefined) return 'open'
-  throw new ConfigError(
-    `refusing to listen on ${exposed.host}:${exposed.port} without a choice of auth.core: everybody who can reach it could change ` +
-      'every address. Set auth.core: required, or auth.core: open if a proxy in front authenticates (IPAM_AUTH_CORE works too).',
   )
 }

@@ -8,9 +8,9 @@ export const signInOptions = [
     key: 'auth.core',
     type: 'text',
     default: null,
-    unset: 'open on loopback',
+    unset: 'open on loopback; required if http.public_url names another host',
     oneOf: ['open', 'required'],
-    help: 'Whether /api/v1 requires authentication: required or open. You must set this option if the node listens on an address other than loopback',
+    help: 'Whether /api/v1 requires authentication: required or open. A node that listens on an address other than loopback needs this option or http.public_url',
   },
   {
     key: 'auth.admin_password_file',

@@ -410,3 +410,18 @@ t.test('listening beyond loopback is fine once auth.core is chosen', async t => 
     t.equal(config.coreAuthMode, choice)
   }
 })
+
+t.test('a public URL on another host requires sign-in, unless auth.core is open', async t => {
+  for (const [url, choice, mode, shared] of [
+    ['https://ipam.example.com/ipam', undefined, 'required', 'required'],
+    ['http://192.0.2.1:8080', undefined, 'required', 'required'],
+    ['https://ipam.example.com', 'open', 'open', 'open'],
+    ['http://127.0.0.1:8000', undefined, 'open', null],
+    ['http://[::1]:8000', undefined, 'open', null],
+    ['https://ipam.localhost', undefined, 'open', null],
+  ] as const) {
+    const environment = { IPAM_HTTP_PUBLIC_URL: url, IPAM_AUTH_CORE: choice }
+    const { config } = loadConfig({ file: null, environment, flags: {} })
+    t.same([config.coreAuthMode, config.sharedOptions['auth.core']], [mode, shared], url)
+  }
+})

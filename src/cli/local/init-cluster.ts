@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path'
 import {
   type Config,
   ConfigError,
+  chosenCoreAuth,
   isLoopbackHost,
   ownCertificateFault,
   parseHostPort,
@@ -148,7 +149,7 @@ function changesForClients(
 }
 
 function wasOpen({ given }: Machine): boolean {
-  return given['auth.core'] !== 'required'
+  return chosenCoreAuth(given) !== 'required'
 }
 
 function settingsOf(machine: Machine, contents: DirectoryContents): MemberSettings {
