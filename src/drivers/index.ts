@@ -1,3 +1,3 @@
 // The drivers that give containers their addresses. They run on the container hosts, as clients of /api/v1.
 export { startDockerPlugin } from './docker/plugin.js'
-export { readMachineId } from './origin.js'
+export { readMachine } from './origin.js'

@@ -1,61 +1,98 @@
 // A holder's name does not say which machine or CNI configuration made it: two hosts can have one name, and one host
-// can have two configurations. A tag on the address says so, and keeps a driver from freeing or using another's address.
+// can have two configurations. An address's `holder_origin` says so, and keeps a driver from freeing or using another's.
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import type { Api } from '../client/index.js'
-import { pathExists } from '../lib/index.js'
-import type { Calls } from './cluster.js'
+import { type Api, RefusedError } from '../client/index.js'
 
-const TAG = 'container-origin='
-const IDS_PER_REQUEST = 100
 /** The digest of nothing. */
 export const UNKNOWN = '-'
 
-/** Leave out `machineId` if the operator has given the host a unique name, which then outlasts a reinstallation. */
+export type Machine = {
+  /** `/etc/machine-id`, which a clone may share with its original. */
+  readonly id?: string | undefined
+  /** The DMI product UUID, which a clone does not share. */
+  readonly productUuid?: string | undefined
+}
+
 export type Origin = {
-  readonly machineId?: string | undefined
+  /** Omit it if the operator has given the host a unique name, which then outlasts a reinstallation. */
+  readonly machine?: Machine | undefined
   /** The name of the CNI configuration. */
   readonly configuration?: string | undefined
 }
 
-export function readMachineId(): string | undefined {
-  const path = '/etc/machine-id'
-  return pathExists(path) ? readFileSync(path, 'utf8').trim() : undefined
+type OriginField = Pick<Api.Holder, 'holder_origin'>
+
+export function readMachine(): Machine {
+  return {
+    id: readIfPossible('/etc/machine-id'),
+    productUuid: readIfPossible('/sys/class/dmi/id/product_uuid'),
+  }
+}
+
+/** Many machines have no product UUID, and only root can read it. */
+function readIfPossible(path: string): string | undefined {
+  try {
+    return readFileSync(path, 'utf8').trim()
+  } catch {
+    return undefined
+  }
 }
 
 export function digest(text: string | undefined): string {
   return text ? createHash('sha256').update(text).digest('hex').slice(0, 12) : UNKNOWN
 }
 
-/** `container-origin=MACHINE/CONFIGURATION`, as digests. */
-export function originTag({ machineId, configuration }: Origin): string {
-  return `${TAG}${digest(machineId)}/${digest(configuration)}`
-}
-
-/** Only parts that both sides know can differ, so an address without the tag is everybody's. */
-export function isForeign({ tags }: Pick<Api.Allocation, 'tags'>, origin: Origin): boolean {
-  const partsOf = (tag = TAG) => tag.slice(TAG.length).split('/')
-  const own = partsOf(originTag(origin))
-  const isKnown = (part: string | undefined) => Boolean(part) && part !== UNKNOWN
-  return partsOf(tags.find(tag => tag.startsWith(TAG))).some(
-    (part, position) => isKnown(part) && isKnown(own[position]) && part !== own[position],
+/** An update of the kernel or firmware can change a UUID's case, and the byte order of its first three groups. */
+function canonicalUuid(uuid: string): string | undefined {
+  const groups = uuid.toLowerCase().split('-')
+  const swapped = groups.map((group, position) =>
+    position < 3 ? Buffer.from(group, 'hex').reverse().toString('hex') : group,
   )
+  return [groups.join(''), swapped.join('')].sort()[0]
 }
 
-/** @returns the names of those holders that have an address from another origin */
-export async function findForeignHolders(
-  calls: Calls,
-  holders: readonly Api.Holder[],
+function partsOf({ machine: { id, productUuid } = {}, configuration }: Origin): string[] {
+  return [id, productUuid && canonicalUuid(productUuid), configuration].map(digest)
+}
+
+/** Only parts that both sides know can differ, so an address without an origin is everybody's. */
+export function isForeign({ holder_origin: stored = '' }: OriginField, origin: Origin): boolean {
+  const own = partsOf(origin)
+  const isKnown = (part: string | undefined) => Boolean(part) && part !== UNKNOWN
+  return stored
+    .split('/')
+    .some((part, position) => isKnown(part) && isKnown(own[position]) && part !== own[position])
+}
+
+/** Sends a request that allocates, with the origin as `MACHINE/PRODUCT/CONFIGURATION` if the node knows that field. */
+export async function allocateWithOrigin<Answer>(
   origin: Origin,
-): Promise<string[]> {
-  const held = holders.filter(({ kind }) => kind === 'allocation')
-  const foreignIds = new Set<string>()
-  for (let start = 0; start < held.length; start += IDS_PER_REQUEST) {
-    const ids = held.slice(start, start + IDS_PER_REQUEST).map(({ id }) => id)
-    const query = { ids: ids.join(',') }
-    const allocations = await calls.call({ method: 'GET', path: '/api/v1/allocations', query })
-    for (const allocation of allocations)
-      if (isForeign(allocation, origin)) foreignIds.add(allocation.id)
+  send: (field: OriginField) => Promise<Answer>,
+): Promise<Answer> {
+  try {
+    return await send({ holder_origin: partsOf(origin).join('/') })
+  } catch (error) {
+    if (!isUnknownFieldError(error)) throw error
+    return send({})
   }
-  return held.filter(({ id }) => foreignIds.has(id)).map(({ name }) => name)
+}
+
+/** From a node of the previous release. */
+function isUnknownFieldError(error: unknown): boolean {
+  if (!(error instanceof RefusedError) || error.status !== 400) return false
+  const { field } = (error.body ?? {}) as { readonly field?: string }
+  return field?.endsWith('holder_origin') === true
+}
+
+/** @param remedy how this driver's hosts get names of their own @throws if two machines would use the address */
+export function requireOwnMachine(
+  allocation: Api.Allocation,
+  { machine }: Origin,
+  { holder, remedy }: { readonly holder: string; readonly remedy: string },
+): void {
+  if (!isForeign(allocation, { machine })) return
+  throw new Error(
+    `${allocation.ip} was allocated by another machine with this host name: ${remedy}, or run ipam release --holder ${holder} if that machine is gone`,
+  )
 }

@@ -320,11 +320,21 @@ t.test('GC frees nothing of another configuration that shares the network', asyn
   const host = await makeHost('shared', { cidr: '10.13.0.0/24' })
   await host.run('ADD', 'gone')
   await host.run('ADD', 'other', { name: 'storage' })
-  await post('allocations', { ip: '10.13.0.9', holder: 'cni/shared/untagged/eth0' })
+  await post('allocations', { ip: '10.13.0.9', holder: 'cni/shared/no-origin/eth0' })
   t.same(await host.run('GC', '', attachments()), DONE)
   t.same(await host.holders(), ['other/eth0 10.13.0.2'])
   t.same(await host.run('GC', '', { name: 'storage', ...attachments() }), DONE)
   t.same(await host.holders(), [])
+})
+
+t.test("a clone neither uses nor frees the address of its original's container", async t => {
+  const host = await makeHost('clone', { cidr: '10.14.0.0/24' })
+  const original = { holder: 'cni/clone/a/eth0', holder_origin: 'another/another/-' }
+  await post('allocations', { ip: '10.14.0.9', ...original })
+  t.match(await host.run('ADD', 'a'), { exit: 1, output: { code: 7, msg: /another machine/ } })
+  t.same(await host.run('DEL', 'a'), DONE)
+  t.same(await host.run('GC', '', attachments()), DONE)
+  t.same(await host.holders(), ['a/eth0 10.14.0.9'])
 })
 
 t.test('a revoked token is a fault of the configuration', async t => {

@@ -53,7 +53,10 @@ async function startHost(t: Test, needsMac = true, sharedName?: string) {
     caFile: null,
     caOptionName: '',
   })
-  const addresses = new HostAddresses({ hostName, engineSocket, machineId }, cluster)
+  const addresses = new HostAddresses(
+    { hostName, engineSocket, machine: { id: machineId } },
+    cluster,
+  )
   const plugin = protocolServer(cluster, addresses, { needsMac, report: () => undefined }).listen(
     socketPath,
   )
@@ -199,6 +202,8 @@ t.test("two machines with one host name neither free nor use each other's addres
   await first.run(1)
   await second.take(2)
   t.equal(await second.addresses.cleanUp(atOnce), 1)
+  const Address = (await first.holders())[0]?.value
+  t.same(await second.call('ReleaseAddress', { PoolID: LAN, Address }), {})
   t.same(await first.held(), [1])
   t.match(await second.take(1), { Error: /another machine with this host name.*IPAM_HOST_NAME/ })
 })

@@ -32,7 +32,7 @@ const tables: Fates = {
 const common: Fates = {
   ids: 'id revision block_id uid strategy_revision',
   origins:
-    'created_ms updated_ms allocated_ms creator_id created_by created_by_name allocated_by named_by scope_site',
+    'created_ms updated_ms allocated_ms creator_id created_by created_by_name allocated_by named_by holder_origin scope_site',
   parts: 'details',
   vrf: 'vrf_id',
   custom_fields: 'kept_mask',

@@ -136,3 +136,13 @@ t.test('the reverse gives the older schema and the same rows', async t => {
   db.close()
   t.strictSame(contentOf(path), contentOf(older))
 })
+
+t.test("the reverse names a holder's origin as a loss, and removes it", async t => {
+  const { schema } = PREVIOUS_RELEASE
+  const db = openDatabase(join(await replayed(19), FILE), { mode: 'write', cacheBytes: 1 << 20 })
+  t.teardown(() => void db.close())
+  t.ok(lossesOfReverse(db, schema).includes('origins of holders (1)'))
+  migrateBack(db, schema)
+  const tooLong = 'SELECT count(*) FROM claims WHERE json_array_length(details) > 21'
+  t.equal(db.prepare(tooLong).pluck().get(), 0)
+})

@@ -1,7 +1,7 @@
 // ipam docker-plugin: serves Docker's IPAM driver on a container host, until the process is ended.
 import { hostname } from 'node:os'
 import { Command, Option } from 'commander'
-import { readMachineId, startDockerPlugin } from '../../drivers/index.js'
+import { readMachine, startDockerPlugin } from '../../drivers/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { UsageError } from '../errors.js'
 import { tellSystemd } from '../local/index.js'
@@ -21,7 +21,7 @@ export function dockerPluginCommand(io: ProcessIo): Command {
     .addOption(new Option('--host-name <name>', hostNameHelp).env('IPAM_HOST_NAME'))
   return command.action(async ({ socket, engineSocket, hostName: chosenName }: Flags) => {
     const hostName = chosenName ?? hostname()
-    const machineId = chosenName === undefined ? readMachineId() : undefined
+    const machine = chosenName === undefined ? readMachine() : undefined
     const { environment, stderr } = io
     const {
       token,
@@ -35,7 +35,7 @@ export function dockerPluginCommand(io: ProcessIo): Command {
     const { candidates: servers, ca: caFile } = contextOf(command, io, null)
     const cluster = { servers, tokenFile: tokenFile || null, caFile, caOptionName: '--ca' }
     const report = (line: string) => stderr(`${line}\n`)
-    await startDockerPlugin({ ...cluster, socket, engineSocket, hostName, machineId }, report)
+    await startDockerPlugin({ ...cluster, socket, engineSocket, hostName, machine }, report)
     report(`serving ${socket} for the holders docker/${hostName}/`)
     tellSystemd(environment, stderr)
   })

@@ -19,6 +19,7 @@ const ALLOCATION: readonly (keyof Api.Allocation)[] = [
   'unpublished',
   'duplicate_mac',
   'holders',
+  'holder_origin',
   'shared',
   'moved_from',
   'moved_to',

@@ -420,6 +420,7 @@ export type AllocateStep = {
   readonly assigned_to?: string | null | undefined
   readonly custom_fields?: { readonly [name: string]: string | number | boolean | null } | undefined
   readonly holder?: string | undefined
+  readonly holder_origin?: string | undefined
   readonly shared?: boolean | undefined
   readonly force?: boolean | undefined
   readonly network_ids?: ReadonlyArray<string> | undefined
@@ -455,6 +456,7 @@ export type Allocation = {
   readonly unpublished?: boolean | undefined
   readonly duplicate_mac?: ReadonlyArray<string> | undefined
   readonly holders?: ReadonlyArray<string> | undefined
+  readonly holder_origin?: string | undefined
   readonly shared?: boolean | undefined
   readonly moved_from?: string | undefined
   readonly moved_to?: string | undefined
@@ -1772,6 +1774,7 @@ export type Holder = {
   readonly hostname: string | null
   readonly mac_address: string | null
   readonly revision: number
+  readonly holder_origin?: string | undefined
 }
 
 export type HolderCleanUp = {
@@ -2873,6 +2876,7 @@ export type NewAllocation = {
   readonly assigned_to?: string | null | undefined
   readonly custom_fields?: { readonly [name: string]: string | number | boolean | null } | undefined
   readonly holder?: string | undefined
+  readonly holder_origin?: string | undefined
   readonly shared?: boolean | undefined
   readonly force?: boolean | undefined
   readonly network_ids?: ReadonlyArray<string> | undefined

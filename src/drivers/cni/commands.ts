@@ -9,7 +9,14 @@ import {
   requireInNetwork,
   withPrefixLength,
 } from '../cluster.js'
-import { findForeignHolders, type Origin, originTag, readMachineId } from '../origin.js'
+import {
+  allocateWithOrigin,
+  isForeign,
+  type Machine,
+  type Origin,
+  readMachine,
+  requireOwnMachine,
+} from '../origin.js'
 import { CniError } from './cni-error.js'
 import {
   type Attachment,
@@ -42,21 +49,27 @@ export async function add(calls: Calls, configuration: Configuration): Promise<o
     holder,
     hostname: podHostname(),
     ...(isContested && { tags: [useTag(ipam)] }),
-    ...(!ipam.sticky && { tags: [originTag(originOf(configuration))] }),
   }
   if (ipam.sticky && ipam.cluster == null)
     process.stderr.write(
       `ipam-cni: warning: ${name} names no cluster, so it cannot start while a pod of that name runs in another cluster: set ipam.cluster\n`,
     )
   const places = await findPlaces(calls, ipam)
-  const steps = places.map((place, position) => ({
-    allocate: { ...placeFields(place, wanted[position]), ...details },
-  }))
-  const path = '/api/v1/transactions'
-  const { results } = await calls.call({ method: 'POST', path, body: { steps } })
+  const allocate = (field: Pick<Api.AllocateStep, 'holder_origin'> = {}) => {
+    const steps = places.map((place, position) => ({
+      allocate: { ...placeFields(place, wanted[position]), ...details, ...field },
+    }))
+    return calls.call({ method: 'POST', path: '/api/v1/transactions', body: { steps } })
+  }
+  // A sticky address moves between machines.
+  const origin = ipam.sticky ? null : originOf(configuration)
+  const { results } = await (origin === null ? allocate() : allocateWithOrigin(origin, allocate))
   if (isContested) await beginUse(calls, ipam, results as readonly Api.Allocation[])
   const ips = places.map(({ network }, position) => {
-    const { ip } = results[position] as Api.Allocation
+    const allocation = results[position] as Api.Allocation
+    const { ip } = allocation
+    if (origin !== null)
+      requireOwnMachine(allocation, origin, { holder, remedy: 'give each host its own name' })
     requireInNetwork(holder, ip, network.cidr)
     return {
       ...(cniVersion.startsWith('0.') && { version: isIPv6(ip) ? '6' : '4' }),
@@ -69,7 +82,7 @@ export async function add(calls: Calls, configuration: Configuration): Promise<o
 
 /** Within a named cluster, the names of the hosts are unique. */
 function originOf({ name, ipam }: Configuration): Origin {
-  return { configuration: name, machineId: ipam.cluster == null ? readMachineId() : undefined }
+  return { configuration: name, machine: ipam.cluster == null ? readMachine() : undefined }
 }
 
 /** The holder from before the cluster had a name, if that has an address in these networks. */
@@ -118,7 +131,8 @@ function wantedAddresses({ ipam, runtimeConfig, args }: Configuration): (string 
 }
 
 /** Looks up no network, so that a container can go after its network has. */
-export async function del(calls: Calls, { ipam }: Configuration): Promise<void> {
+export async function del(calls: Calls, configuration: Configuration): Promise<void> {
+  const { ipam } = configuration
   if (ipam.sticky) {
     // No ADD succeeds without the pod's name.
     const isPod = argument('K8S_POD_NAMESPACE') && argument('K8S_POD_NAME')
@@ -126,8 +140,17 @@ export async function del(calls: Calls, { ipam }: Configuration): Promise<void> 
       await endUse(calls, ipam, holderName(unnamed(ipam)))
     return
   }
-  for (const name of new Set([ipam, unnamed(ipam)].map(holderName)))
+  const { machine } = originOf(configuration)
+  for (const name of new Set([ipam, unnamed(ipam)].map(holderName))) {
+    // A cloned machine has the container ids of its original, and a runtime sends DEL after a refused ADD.
+    if (machine !== undefined && (await isOfOtherMachine(calls, name, machine))) continue
     await calls.call({ method: 'POST', path: '/api/v1/holders/release', body: { name } })
+  }
+}
+
+async function isOfOtherMachine(calls: Calls, name: string, machine: Machine): Promise<boolean> {
+  const { holders } = await calls.call({ method: 'GET', path: '/api/v1/holders', query: { name } })
+  return holders.some(held => isForeign(held, { machine }))
 }
 
 export async function check(calls: Calls, { ipam, prevResult }: Configuration): Promise<void> {
@@ -164,13 +187,14 @@ async function keepOnly(
   // First of all, as what is taken after this read stays.
   const { holders, revision } = await readHolders(calls, prefix)
   const names = valid.map(attachment => attachmentName(prefix, attachment))
-  const unlisted = holders.filter(({ name }) => !names.includes(name))
+  const foreign = holders.filter(held => isForeign(held, origin))
   for (const { network, range } of await findPlaces(calls, ipam)) {
-    const here = unlisted.filter(({ network_id }) => network_id === network.id)
     // The rest of the network may serve another configuration, whose attachments are not listed.
-    const outside = here.filter(({ value }) => range !== null && !isInRange(range, value))
-    const foreign = await findForeignHolders(calls, here, origin)
-    const keep = [...new Set([...names, ...outside.map(({ name }) => name), ...foreign])]
+    const outside = holders.filter(
+      ({ network_id, value }) =>
+        network_id === network.id && range !== null && !isInRange(range, value),
+    )
+    const keep = [...new Set([...names, ...[...outside, ...foreign].map(({ name }) => name)])]
     let after: string | undefined
     do {
       const body = { prefix, keep, revision, network_ids: [network.id], after }

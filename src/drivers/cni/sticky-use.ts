@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Api } from '../../client/index.js'
 import type { Calls } from '../cluster.js'
-import { digest, readMachineId, UNKNOWN } from '../origin.js'
+import { digest, readMachine, UNKNOWN } from '../origin.js'
 import { CniError } from './cni-error.js'
 import type { Options } from './configuration.js'
 import { nodeName } from './holder-names.js'
@@ -17,7 +17,7 @@ const [CA_NAME, KUBEADM_CA] = ['kubernetes-ca.crt', '/etc/kubernetes/pki/ca.crt'
 export function useTag(ipam: Options): string {
   const beside = ipam.node_file == null ? [] : [join(dirname(ipam.node_file), CA_NAME)]
   const caPath = [...beside, KUBEADM_CA].find(existsSync)
-  const machine = digest(readMachineId())
+  const machine = digest(readMachine().id)
   const cluster = digest(caPath && readFileSync(caPath, 'utf8').trim())
   return `${TAG}${[nodeName(ipam), machine, cluster, digest(process.env.CNI_CONTAINERID)].join('/')}`
 }

@@ -9,7 +9,7 @@ import {
   requireInNetwork,
   withPrefixLength,
 } from '../cluster.js'
-import { findForeignHolders, isForeign, type Origin, originTag } from '../origin.js'
+import { allocateWithOrigin, isForeign, type Origin, requireOwnMachine } from '../origin.js'
 import { type Endpoint, readEndpoints } from './engine.js'
 import type { Pool } from './pools.js'
 
@@ -19,7 +19,7 @@ const GLANCE_MS = 1000
 /** In place of a MAC. Then follows the address that was asked for, or else a random id. */
 const NO_MAC = 'ip-'
 
-export type HostOptions = Pick<Origin, 'machineId'> & {
+export type HostOptions = Pick<Origin, 'machine'> & {
   readonly hostName: string
   readonly engineSocket: string
 }
@@ -35,7 +35,7 @@ export class HostAddresses {
   readonly #doomed = new Set<string>()
 
   constructor(options: HostOptions, cluster: Cluster) {
-    this.#origin = { machineId: options.machineId }
+    this.#origin = { machine: options.machine }
     this.#cluster = cluster
     this.#engineSocket = options.engineSocket
     this.#prefix = `docker/${options.hostName}/`
@@ -60,14 +60,13 @@ export class HostAddresses {
       ...place,
       ...(ip !== '' && { ip }),
       holder: name,
-      tags: [originTag(this.#origin)],
       ...(mac !== '' && { mac_address: mac }),
     }
-    const allocation = await calls.call({ method: 'POST', path: '/api/v1/allocations', body })
-    if (isForeign(allocation, this.#origin))
-      throw new Error(
-        `${allocation.ip} was allocated by another machine with this host name: give each host its own IPAM_HOST_NAME, or run ipam release --holder ${name} if that machine is gone`,
-      )
+    const allocation = await allocateWithOrigin(this.#origin, field =>
+      calls.call({ method: 'POST', path: '/api/v1/allocations', body: { ...body, ...field } }),
+    )
+    const remedy = 'give each host its own IPAM_HOST_NAME'
+    requireOwnMachine(allocation, this.#origin, { holder: name, remedy })
     requireInNetwork(name, allocation.ip, pool.cidr)
     return withPrefixLength(allocation.ip, pool.cidr)
   }
@@ -89,7 +88,8 @@ export class HostAddresses {
       path: '/api/v1/allocations',
       query: { ip, vrf },
     })
-    for (const { holders = [], network_id } of found) {
+    const own = found.filter(allocation => !isForeign(allocation, this.#origin))
+    for (const { holders = [], network_id } of own) {
       const [name, ...others] = holders.filter(holder => holder.startsWith(this.#prefix))
       // Docker does not say which container of a shared address has gone. The clean-up finds out.
       if (name !== undefined && others.length === 0) await release(calls, { name, network_id, ip })
@@ -125,8 +125,7 @@ export class HostAddresses {
     const { holders, revision } = await this.#readHolders()
     await settle()
     const listed = await this.#containerNames(holders)
-    const unlisted = holders.filter(({ name }) => !listed.has(name))
-    const foreign = await findForeignHolders(this.#cluster.begin(), unlisted, this.#origin)
+    const foreign = holders.filter(held => isForeign(held, this.#origin)).map(({ name }) => name)
     const keep = new Set([...listed.keys(), ...foreign, ...this.#asked])
     const gone = holders.filter(({ name }) => !keep.has(name))
     if (gone.length === 0) return 0

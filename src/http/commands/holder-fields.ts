@@ -2,8 +2,10 @@
 // that the client chooses. Repeating a request with the same holder returns the same resource instead of a new one.
 import { Type } from '@sinclair/typebox'
 import {
+  type AllocationFacts,
   type Command,
   HOLDER_BYTES_MAX,
+  HOLDER_ORIGIN_CHARACTERS_MAX,
   HOLDER_REQUEST_VERSION,
   holdersOf,
   type Result,
@@ -25,6 +27,20 @@ export const holderInput = {
     }),
   ),
 }
+
+export const holderOriginInput = Type.Optional(
+  Type.String({
+    ...singleLineOptions(1, HOLDER_ORIGIN_CHARACTERS_MAX),
+    description:
+      "With holder: where it runs, such as a machine's id, so that a clean-up can tell its own holders from others'. Ignored until an upgrade is final.",
+  }),
+)
+
+export const holderOriginSchema = Type.Optional(
+  Type.String({
+    description: 'As given when the address was allocated. Omitted if none, or if it is shared.',
+  }),
+)
 
 export const releasedHolderInput = {
   holder: Type.Optional(
@@ -59,22 +75,28 @@ export function permanenceOf(body: {
   return body.holder !== undefined && body.ttl_hours === null ? { permanent: true } : {}
 }
 
-/** Until an upgrade is final, `permanent` cannot enter the log, and the request is served as it was before. */
-export function withKnownPermanence(call: Call, command: Command): Command {
-  const version = call.app.commandVersion()
-  if (version >= HOLDER_REQUEST_VERSION) return command
-  const without = ({
-    permanent: _,
-    ...step
-  }: {
-    readonly type: string
-    readonly permanent?: boolean
-  }) => step
+type HolderStep = {
+  readonly type: string
+  readonly permanent?: boolean
+  readonly facts?: AllocationFacts
+}
+
+/** Until an upgrade is final, `permanent` and `holderOrigin` cannot enter the log, and the request is served without them. */
+export function withKnownHolderFields(call: Call, command: Command): Command {
+  const isAffected = 'holder' in command || command.type === 'transaction'
+  if (!isAffected || call.app.commandVersion() >= HOLDER_REQUEST_VERSION) return command
   const known =
     command.type === 'transaction'
-      ? { ...command, steps: command.steps.map(without) }
-      : without(command)
+      ? { ...command, steps: command.steps.map(withoutNewFields) }
+      : withoutNewFields(command)
   return known as Command
+}
+
+function withoutNewFields({ permanent: _, ...step }: HolderStep): HolderStep {
+  if (step.facts?.holderOrigin === undefined) return step
+  const { facts: allFacts, ...others } = step
+  const { holderOrigin: __, ...facts } = allFacts
+  return Object.keys(facts).length === 0 ? others : { ...others, facts }
 }
 
 export function isRepeated({ repeated }: Result): boolean {

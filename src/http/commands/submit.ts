@@ -6,7 +6,7 @@ import { ApiError } from '../answer/api-error.js'
 import { replayHeaders } from '../answer/send.js'
 import type { Call } from '../call.js'
 import { idempotencyOf, ifMatchTags, revisionsOf } from '../request/request-headers.js'
-import { withKnownPermanence } from './holder-fields.js'
+import { withKnownHolderFields } from './holder-fields.js'
 import { withKnownRemovals } from './label-removals.js'
 
 /** The outcome of a command that was applied successfully. */
@@ -65,8 +65,7 @@ function submitOnce(
   scopeSuffix: string,
 ): Promise<Outcome> {
   const scope = `${call.access.idempotencyScope}${scopeSuffix}`
-  const mayBePermanent = 'permanent' in command || command.type === 'transaction'
-  const known = mayBePermanent ? withKnownPermanence(call, command) : command
+  const known = withKnownHolderFields(call, command)
   return call.access.submit(withKnownRemovals(call, known), idempotencyOf(call, scope, body))
 }
 

@@ -2,6 +2,7 @@
 
 import { byValue, since } from '../declarations/command.js'
 import {
+  HOLDER_ORIGIN_VERSION,
   HOLDER_VERSION,
   HOST_VERSION,
   NAME_OWNER_VERSION,
@@ -22,6 +23,8 @@ import {
 import { nameSources } from '../declarations/names.js'
 import { changes, type ValueOf } from '../declarations/record.js'
 import { hostFacts } from './region-facts.js'
+
+export const HOLDER_ORIGIN_CHARACTERS_MAX = 100
 
 /** Removing a custom field, by null, needs command version 7. */
 export const removableFields = byValue(
@@ -55,6 +58,7 @@ export const factFields = {
   nameFrom: since(NAME_SOURCE_VERSION, maybe(oneOf(nameSources))),
   /** For undo, which brings a host name back with its author. It is not checked, so no request may set it. */
   namedBy: since(NAME_OWNER_VERSION, number),
+  holderOrigin: since(HOLDER_ORIGIN_VERSION, maybe(text)),
 }
 
 /**
@@ -88,6 +92,7 @@ export const singleLineFacts: {
   deviceType: { name: 'device_type', charactersMax: 50 },
   location: { name: 'location', charactersMax: 200 },
   owner: { name: 'assigned_to', charactersMax: 100 },
+  holderOrigin: { name: 'holder_origin', charactersMax: HOLDER_ORIGIN_CHARACTERS_MAX },
 }
 export type FactLine = keyof typeof singleLineFacts
 export const singleLineFactNames = Object.keys(singleLineFacts) as readonly FactLine[]

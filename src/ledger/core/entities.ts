@@ -207,6 +207,8 @@ export const AllocationDetails = record({
   namedBy: optional(number),
   /** The prefix length of the network that it was in before an inner one was added or deleted: see `ownMaskOf`. */
   keptMask: optional(count),
+  /** Where its holder runs, in the client's own words. Read it with `holderOriginOf`. */
+  holderOrigin: optional(text),
 })
 export type AllocationDetails = RecordOf<typeof AllocationDetails>
 

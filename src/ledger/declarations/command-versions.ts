@@ -332,3 +332,6 @@ export const WEBHOOK_OWNER_VERSION = 21
 
 /** From this version, a number pool can hold VXLAN network identifiers, and its range can change. */
 export const NUMBER_POOL_VERSION = 21
+
+/** From this version, an address can record the origin of its holder, such as the machine of a container. */
+export const HOLDER_ORIGIN_VERSION = 21

@@ -22,7 +22,7 @@ ALTER TABLE networks DROP COLUMN aggregate;
 `,
   losses: {
     'aggregates with fields of their own': 'networks WHERE aggregate IS NOT NULL',
-    'kept masks of addresses': `claims WHERE ${HAS_KEPT_MASK}`,
+    'kept masks of addresses': `claims WHERE details ->> '$[${KEPT_MASK}]' IS NOT NULL`,
     'kept masks of ranges': 'ranges WHERE kept_mask IS NOT NULL',
   },
   copies: 2,

@@ -19,6 +19,7 @@ import { sources0018 } from './0018-sources.js'
 import { webhooks0018 } from './0018-webhooks.js'
 import { actions0019, actions0019Reverse } from './0019-actions.js'
 import { formerGateways0019Reverse } from './0019-former-gateways.js'
+import { holderOrigins0019Reverse } from './0019-holder-origins.js'
 import { holderRequests0019, holderRequests0019Reverse } from './0019-holder-requests.js'
 import { loginTokens0019, loginTokens0019Reverse } from './0019-login-tokens.js'
 import { nameAuthors0019, nameAuthors0019Reverse } from './0019-name-authors.js'
@@ -87,6 +88,7 @@ const reverses: Readonly<Record<number, readonly Reverse[]>> = {
     nameAuthors0019Reverse,
     tagRenames0019Reverse,
     actions0019Reverse,
+    holderOrigins0019Reverse,
     netboxFields0019Reverse,
     holderRequests0019Reverse,
     formerGateways0019Reverse,

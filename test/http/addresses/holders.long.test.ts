@@ -182,3 +182,19 @@ t.test('bad input is refused', async t => {
   }
   t.strictSame(await names(admin), ['a'])
 })
+
+t.test("an address keeps its first request's origin, and shows it unless it is shared", async t => {
+  const { admin } = await startScoped(t)
+  const body = { network_id: 'net-3', holder_origin: 'machine-1' }
+  const origins = async () => [
+    (await admin('GET allocations/alloc-1')).json.holder_origin,
+    (await admin('GET holders')).json.holders[0].holder_origin,
+  ]
+  t.match(await admin('POST allocations', body), { status: 400, text: /it needs holder/ })
+  await admin('POST allocations', { ...body, holder: 'job' })
+  await admin('POST allocations', { ...body, holder: 'job', holder_origin: 'machine-2' })
+  await admin('PATCH allocations/alloc-1', { tags: ['web'], location: 'rack 1' })
+  t.strictSame(await origins(), ['machine-1', 'machine-1'])
+  await admin('PATCH allocations/alloc-1', { shared: true })
+  t.strictSame(await origins(), [undefined, undefined])
+})

@@ -11,6 +11,7 @@ const take = (holder: string): Command => ({
   ...{ holder, facts: { shared: true } },
 })
 const both = [take('h/a'), take('h/b')]
+const withOrigin = { ...take('h/a'), facts: { holderOrigin: 'machine-1' } } as Command
 const letGo: Command = {
   type: 'holder.release',
   name: 'h/a',
@@ -28,6 +29,11 @@ const cases: Record<string, readonly [before: readonly Command[], change: Comman
     letGo,
   ],
   'letting go as the last': [[take('h/a')], letGo],
+  'letting go with an origin': [[withOrigin], letGo],
+  'changing the origin': [
+    [withOrigin],
+    { type: 'allocation.update', id: 1, ifRevision: null, set: { holderOrigin: null } },
+  ],
   'a clean-up': [
     [...both, numberPool('n'), { ...number('n'), holder: 'h/c' }],
     {
@@ -51,7 +57,9 @@ for (const [name, [before, change]] of Object.entries(cases))
       const claim = store.reads.allocation(1)
       const names = store.reads.holderPage({}, { after: null, limit: 9 }).map(one => one.name)
       const isLive = claim?.status === 'allocated'
-      return [names, isLive && holdersOf(claim).toSorted(), isLive && claim.expiresMs !== null]
+      if (!isLive) return [names]
+      const holderOrigin = claim.details?.holderOrigin
+      return [names, holdersOf(claim).toSorted(), claim.expiresMs !== null, holderOrigin]
     }
     for (const command of [network('10.0.0.0/24'), ...before]) await apply(command)
     const old = state()

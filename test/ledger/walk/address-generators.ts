@@ -31,7 +31,7 @@ import {
 import { among } from './choices.js'
 import { force, forDhcp } from './dhcp-generators.js'
 import { type Draw, FIRST_PAGE, type Generators } from './draw.js'
-import { heldPlace, heldShare, holder, shared } from './holder-generators.js'
+import { heldPlace, heldShare, holder, shared, withOrigin } from './holder-generators.js'
 import { canCarry, carry } from './reshape-stories.js'
 import { hostname } from './zone-generators.js'
 
@@ -133,7 +133,7 @@ export const addressGenerators = {
       hostname: hostname(draw, draw.text()),
       ...labels(draw),
       ttlMs: draw.ttlMs(),
-      ...draw.some({ facts: facts(draw) }),
+      ...draw.some({ facts: withOrigin(draw, facts(draw)) }),
       ...holder(draw),
       ...(draw.chance(0.2) && { facts: shared(draw, 1) }),
       ...heldPlace(draw),
@@ -144,7 +144,7 @@ export const addressGenerators = {
   'allocation.update': draw => ({
     ...draw.target(draw.liveAllocations()),
     set: {
-      ...facts(draw),
+      ...withOrigin(draw, facts(draw)),
       ...draw.some({ hostname: hostname(draw, draw.text()), ...labels(draw) }),
       ...shared(draw),
     },

@@ -1,6 +1,8 @@
 // Generators of holders' names and of the commands that let go. The names are few, so that they repeat and clash.
 import {
+  type AllocationFacts,
   formatAddress,
+  HOLDER_ORIGIN_VERSION,
   HOLDER_REQUEST_VERSION,
   HOLDER_VERSION,
   type HolderEntry,
@@ -54,6 +56,13 @@ export function holder(draw: Draw, rate = 0.4): { holder?: string } {
 
 export function shared(draw: Draw, rate = 0.25): { shared?: boolean } {
   return isDrawn(draw, rate) ? { shared: draw.chance(0.75) } : {}
+}
+
+/** Adds a holder's origin, whose text is that of the drawn location. */
+export function withOrigin(draw: Draw, facts: AllocationFacts): AllocationFacts {
+  const isKnown = (draw.reads.cluster()?.commandVersion ?? 1) >= HOLDER_ORIGIN_VERSION
+  const { location } = facts
+  return isKnown && location !== undefined ? { ...facts, holderOrigin: location } : facts
 }
 
 /** Now and then the place and name for a request that joins a shared address, or repeats an earlier one. */

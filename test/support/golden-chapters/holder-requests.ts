@@ -9,6 +9,7 @@ export function holderRequests(script: GoldenScript): void {
   const lan = script.runAndGetId(takeNetwork('shop/lan', site, 24))
   script.run(take('shop/web', lan, { ip: '100.119.0.200' }, { ttlMs: HOUR_MS }))
   script.run(take('shop/web', site))
+  script.run(take('host/app', site, { count: 1 }, { facts: { holderOrigin: 'machine-1' } }))
   script.run(split(lan, 25))
   const read = script.entries.length
   script.restart()

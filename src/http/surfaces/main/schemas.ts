@@ -18,7 +18,11 @@ import {
   ttlHours,
 } from '../../answer/schema-parts.js'
 import { customFields, factInputSchemas, location, vlanId } from '../../commands/address-facts.js'
-import { holderInput, releasedHolderInput } from '../../commands/holder-fields.js'
+import {
+  holderInput,
+  holderOriginInput,
+  releasedHolderInput,
+} from '../../commands/holder-fields.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { Reservation, ReserveStep, UnreserveStep } from './addresses/reservation-view.js'
 import { NetworkFilterBody, networkIds } from './networks/network-filter.js'
@@ -193,6 +197,7 @@ export const NewAllocation = Type.Object(
     ttl_hours: Type.Optional(ttlHours),
     ...factInputSchemas,
     ...holderInput,
+    holder_origin: holderOriginInput,
     shared,
     force,
     network_ids: Type.Optional(networkIds),

@@ -10,6 +10,7 @@ import {
   formatAddress,
   formatCidr,
   fqdnOf,
+  holderOriginOf,
   isDhcpLease,
   isShared,
   macsOf,
@@ -24,7 +25,7 @@ import { percentTenths } from '../../answer/percent.js'
 import { enumSchemaOf, idSchema, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, type ViewFields, view } from '../../answer/view.js'
 import { customFieldsResponse } from '../../commands/address-facts.js'
-import { holdersField } from '../../commands/holder-fields.js'
+import { holderOriginSchema, holdersField } from '../../commands/holder-fields.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
 import { labelOf } from './networks/network-labels.js'
 import { inheritedOf, inheritedSchema, ownLabelSchema } from './sites/inherited-labels.js'
@@ -304,6 +305,7 @@ export const Allocation = view<AllocationRow, Reads>('Allocation', {
     duplicatesOf,
   ],
   holders: holdersField,
+  holder_origin: [holderOriginSchema, holderOriginOf],
   shared: [
     flag('true if further holders may join it, else omitted.'),
     allocation => isShared(allocation) || undefined,

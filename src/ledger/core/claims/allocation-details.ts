@@ -166,6 +166,7 @@ export function changedDetails(
   const isUnchanged =
     !detailNames.some(name => set[name] !== undefined) &&
     !(set.shared || old?.shared || set.nameFrom || old?.nameFrom) &&
+    !(set.holderOrigin || old?.holderOrigin) &&
     !(set.dhcpSettings || old?.dhcpSettings || set.otherMacs?.length || old?.otherMacs)
   return isUnchanged ? old : withFacts(old ?? EMPTY_DETAILS, set)
 }
@@ -232,6 +233,8 @@ function withFacts(old: AllocationDetails, set: ValidatedFacts): Writable<Alloca
   if (host !== undefined) details.host = mergeHost(old.host, host)
   if (set.nameFrom) details.nameFrom = set.nameFrom
   else if (set.nameFrom === null) delete details.nameFrom
+  if (set.holderOrigin) details.holderOrigin = set.holderOrigin
+  else if (set.holderOrigin === null) delete details.holderOrigin
   if (dhcpSettings) details.dhcpSettings = dhcpSettings
   else if (dhcpSettings === null) delete details.dhcpSettings
   if (otherMacs?.length) {

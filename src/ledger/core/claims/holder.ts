@@ -83,6 +83,11 @@ export function isShared({ details }: Pick<Allocation, 'details'>): boolean {
   return details?.shared === true
 }
 
+/** The holders of a shared address run in several places, so the origin of its first holder does not describe them. */
+export function holderOriginOf(allocation: Pick<Allocation, 'details'>): string | undefined {
+  return isShared(allocation) ? undefined : allocation.details?.holderOrigin
+}
+
 /** Where a list or a clean-up goes on after this holder. */
 export function holderCursor({ name, kind, placeId, id }: HolderKey): string {
   return `${kind}.${placeId}.${id}.${name}`

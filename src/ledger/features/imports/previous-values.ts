@@ -174,6 +174,7 @@ function previousAllocation(
     shared: isShared(before),
     dhcpSettings: details?.dhcpSettings ?? null,
     otherMacs: details?.otherMacs ?? [],
+    holderOrigin: details?.holderOrigin ?? null,
   }
   const naming = set.hostname !== undefined && {
     ...(isUnpublished(before) && { unpublished: true }),

@@ -23,6 +23,7 @@ const allocationFields: FieldNames = {
   owner: 'owner',
   mac_address: 'mac',
   shared: 'shared',
+  holder_origin: 'holderOrigin',
   ...factNames,
 }
 const hostFields: FieldNames = {

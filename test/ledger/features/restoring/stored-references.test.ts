@@ -27,7 +27,7 @@ const plain: Record<ReferringEntity, string> = {
     ignoreClientId pingCheck enabled`,
   allocation: `kind blockId heldUntilMs formerMacs deviceType releaseReason shared dhcp promises promisesAtMs untilMs
     isNamed unpublished confirmedAt isPxe nameFrom dhcpSettings ${PLAIN_SETTINGS} osType application costCenter purpose
-    notes`,
+    notes holderOrigin`,
   reservation: `uid reason holder endedMs cancelReason isHidden discovered isKept mentionedAs isCloud isFormerGateway`,
   range: 'name',
   number: 'name',

@@ -32,8 +32,13 @@ export function allocationCommand<Ref extends StepReference>(
   body: NewAllocationInput<Ref>,
   prefix: string,
 ) {
-  const facts = body.shared ? { ...readNewFacts(body), shared: true } : readNewFacts(body)
-  const { network_id: id } = body
+  const { network_id: id, holder_origin: holderOrigin } = body
+  const facts = {
+    ...readNewFacts(body),
+    ...(body.shared && { shared: true }),
+    ...(holderOrigin !== undefined && { holderOrigin }),
+  }
+  if (body.holder === undefined) refuseFields(body, ['holder_origin'], prefix, 'it needs holder')
   if (body.force && (body.ip === undefined || body.end_ip !== undefined))
     throw invalidValueError(`${prefix}force`, true, 'it is for one address, named by ip')
   const among = choiceOf(body.network_ids, body.network_filter, prefix, 'network_ids')

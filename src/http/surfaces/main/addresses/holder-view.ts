@@ -6,11 +6,13 @@ import {
   formatNumber,
   type HolderEntry,
   holderKinds,
+  holderOriginOf,
 } from '../../../../ledger/index.js'
 import { assert } from '../../../../lib/index.js'
 import type { Reads } from '../../../../service/index.js'
 import { enumSchemaOf, idSchema, stringOrNull } from '../../../answer/schema-parts.js'
 import { view } from '../../../answer/view.js'
+import { holderOriginSchema } from '../../../commands/holder-fields.js'
 import { formatId, formatNumberId } from '../../../request/ids.js'
 import { vrfNameOf } from '../views.js'
 
@@ -21,6 +23,7 @@ type Held = {
   readonly pool?: string
   readonly hostname?: string | null
   readonly mac?: string | null
+  readonly origin?: string | undefined
 }
 
 const orNull = (description: string) => Type.String({ nullable: true, description })
@@ -42,6 +45,7 @@ export const Holder = view<HolderEntry, Held>('Holder', {
     Type.Integer({ description: 'When the holder last requested it.' }),
     ({ revision }) => revision,
   ],
+  holder_origin: [holderOriginSchema, (_, { origin }) => origin],
 })
 
 export function heldBy({ kind, id, placeId }: HolderEntry, reads: Reads): Held {
@@ -64,5 +68,6 @@ export function heldBy({ kind, id, placeId }: HolderEntry, reads: Reads): Held {
     ...(allocation.blockId !== null && network?.pool ? { pool: network.pool.name } : {}),
     hostname: allocation.hostname,
     mac: allocation.details?.mac ?? null,
+    origin: holderOriginOf(allocation),
   }
 }
