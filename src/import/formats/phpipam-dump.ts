@@ -11,6 +11,7 @@ import { NameList } from '../name-list.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { Fields } from '../rows.js'
 import type { TextFormat } from './format.js'
+import { coverFullSubnets, type DumpedSubnet } from './phpipam-full.js'
 import { onlyAddresses, type Record, tablesOf } from './sql.js'
 
 const wantedTables = [
@@ -62,6 +63,7 @@ export const phpipamDump: TextFormat = {
     const vrfOf = (subnet?: Record) =>
       lookups.vrfs.get(subnet?.get('vrfId') ?? '')?.get('name') ?? null
     const unusedVlans = new Set<Record | undefined>(lookups.vlans.values())
+    const dumped: DumpedSubnet[] = []
     for (const subnet of subnets.values()) {
       const description = subnet.get('description')
       const cidr = cidrOf(
@@ -79,17 +81,24 @@ export const phpipamDump: TextFormat = {
       const section = lookups.sections.get(subnet.get('sectionId') ?? '')?.get('name')
       const vlan = lookups.vlans.get(subnet.get('vlanId') ?? '')
       unusedVlans.delete(vlan)
+      const allUsable = subnet.get('isPool') === '1'
+      const isFull = subnet.get('isFull') === '1'
+      dumped.push({ row: subnet.row, vrf: vrfOf(subnet), cidr, allUsable, isFull })
       rows.network(subnet.row, {
         vrf: vrfOf(subnet),
         cidr,
         description,
-        ...(subnet.get('isPool') === '1' && { allUsable: true }),
+        ...(allUsable && { allUsable }),
         vlanId: vlan?.fields.parse('number', text => readVlan(text).id) ?? null,
-        customFields: filled({ vlan_name: vlan?.get('name') }),
+        customFields: {
+          ...filled({ vlan_name: vlan?.get('name') }),
+          ...(isFull && { mark_utilized: true }),
+        },
         location: locations.get(subnet.get('location') ?? '')?.get('name') ?? null,
         tags: section ? [`section=${section}`] : [],
       })
     }
+    coverFullSubnets(dumped, rows)
     const devices = indexBy('devices', 'id')
     const states = indexBy('ipTags', 'id')
     for (const address of tables.get('ipaddresses') ?? []) {

@@ -1,5 +1,6 @@
 // What is read from a phpIPAM dump, and what must not get from it into a stored preview.
 import { t } from '../../support/tap.js'
+import { Importer } from '../importer.js'
 import { parseImportFile } from '../read.js'
 
 const dump = `INSERT INTO \`devices\` (id, hostname, ip_addr, snmp_community) VALUES (1,'sw','10.0.0.2','SECRET'),
@@ -33,4 +34,26 @@ t.test('entities are decoded, a pool is all usable, and skipped tables are named
   const { rows, notes } = parseImportFile(Buffer.from(dump))
   t.match(rows[0], { item: { description: 'R&D', allUsable: true } })
   t.ok(notes.includes('Tables that have data and are left out: users.'))
+})
+
+t.test('a subnet that is marked as full hands out no address, but its subnets do', async t => {
+  const file = `INSERT INTO \`ipaddresses\` (id, subnetId, ip_addr, state, is_gateway) VALUES
+(1,1,'167772161',2,1),(2,1,'167772165',2,0),(3,1,'167772166',3,0);
+INSERT INTO \`subnets\` (id, subnet, mask, isFull) VALUES (1,'167772160','24',1),
+(2,'167772224','26',0),(3,'167772416','32',1),(4,'42540766411282592856903984951653826560','64',1);`
+  const importer = await Importer.start(t)
+  const resultsOfImport = () => new Set(importer.import(file).rows.map(({ result }) => result))
+  t.notOk(resultsOfImport().has('refused'))
+  t.same([...resultsOfImport()], ['same'])
+  for (const [network, status] of [
+    ['10.0.0.0/24', 409],
+    ['10.0.1.0/32', 409],
+    ['2001:db8::/64', 409],
+    ['10.0.0.64/26', 201],
+  ] as const) {
+    const answer = await importer.harness.call('POST', '/api/v1/allocations', {
+      network_id: network,
+    })
+    t.equal(answer.status, status, answer.text)
+  }
 })
