@@ -130,3 +130,34 @@ t.test('an export by tag includes the VRFs, pools and numbers that have the tag'
     ['vrf', 'pool', 'number'],
   )
 })
+
+t.test('a negated name may be unknown, but not a misspelling of a known one', async t => {
+  const netbox = await startNetBox(t)
+  const tags = await netbox.create(
+    'extras/tags/',
+    ['keep', 'rack1', 'lon'].map(name => ({ name, slug: name })),
+  )
+  await netbox.create('tenancy/tenants/', { name: 'Pay Roll', slug: 'hr' })
+  await netbox.create('extras/custom-fields/', {
+    name: 'keep',
+    type: 'boolean',
+    object_types: ['ipam.ipaddress'],
+  })
+  await netbox.create('ipam/ip-addresses/', { address: '10.0.0.1/24', tags: [tags[0].id] })
+  const answerTo = (query: string) => netbox.callNetBoxApi('GET', `ipam/ip-addresses/?${query}`)
+  for (const query of [
+    'tag__n=kep',
+    'tag__n=Kepe',
+    'tenant__n=payroll',
+    'cf_kep__n=true',
+    'cf_Keep__empty=1',
+    'cf_kep=null',
+  ])
+    t.match(await answerTo(query), { status: 400, text: /Did you mean (keep|hr)\?/ }, query)
+  for (const query of ['tag__n=frozen', 'tag__n=rack2', 'tag__n=lyn', 'cf_frozen__empty=true'])
+    t.match(await answerTo(query), { json: { count: 1 } }, query)
+  for (const query of ['tag=kep', 'cf_kep=true', 'cf_kep__empty=false'])
+    t.match(await answerTo(query), { json: { count: 0 } }, query)
+  await netbox.create('extras/tags/', { name: 'kep', slug: 'kep' })
+  t.match(await answerTo('tag__n=kep'), { json: { count: 1 } })
+})

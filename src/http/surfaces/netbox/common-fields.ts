@@ -8,7 +8,7 @@ import type { Body } from './bodies.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
 import { type Field, optionsOf, readOnlyField, text } from './fields.js'
-import { customFieldFilter } from './lists/field-filters.js'
+import { customFieldFilter, refuseMisspelledFields } from './lists/field-filters.js'
 import { withParsedValues } from './lists/filter-values.js'
 import {
   absentFilters,
@@ -170,13 +170,19 @@ export function filtersOf(kind: ShownKind): FilterTable<StoredObject> {
 }
 
 /** Parses each filter's values as the type of its field. @throws ApiError 400 */
-export function parseFilters(
+export async function parseFilters(
   kind: ShownKind,
   query: ListQuery,
   context: Context,
 ): Promise<ListQuery> {
   const table = filtersOf(kind)
-  return withParsedValues(query, name => filterNamed(kind, table, name, context), context)
+  const parsed = await withParsedValues(
+    query,
+    name => filterNamed(kind, table, name, context),
+    context,
+  )
+  refuseMisspelledFields(parsed, definitionsFor(kind.customFieldsOf, context))
+  return parsed
 }
 
 /**

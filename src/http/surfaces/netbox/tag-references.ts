@@ -140,7 +140,7 @@ export function referenceFilters<Item = Tagged>(
 
 /** Lets a filter take the name of a tag, tenant, site, role or RIR in place of its slug. */
 export function slugParser(key: EntryKey): ValueParser {
-  return async (values, context) => {
+  return async (values, context, isNegated) => {
     const { call, reads } = context
     await prepareTagUses(call.access)
     // Most values are the slug of an existing entry, which can be told without reading all entries.
@@ -150,7 +150,7 @@ export function slugParser(key: EntryKey): ValueParser {
       return exists && entryNamed(tag, context).slug === text
     }
     const others = values.filter(text => !isKnownSlug(text))
-    const slugs = await slugsFor(others, () => allEntriesOf(key, context), context)
+    const slugs = await slugsFor(others, () => allEntriesOf(key, context), context, isNegated)
     return [...values.filter(isKnownSlug), ...slugs]
   }
 }

@@ -1,14 +1,24 @@
 // The filters whose values depend on a declaration: those for choice fields and for custom fields.
 import type { CustomField } from '../../../../ledger/index.js'
+import { foldCase } from '../../../../lib/index.js'
 import { prepareTagUses } from '../../../../service/index.js'
 import { timestamp } from '../../../answer/timestamps.js'
 import { findChoice, parseFieldValue } from '../../../request/filter-values.js'
-import { WrongValue } from '../errors.js'
+import { invalidBody, WrongValue } from '../errors.js'
 import { type Field, labelOf, optionsOf } from '../fields.js'
 import type { ShownKind, StoredObject } from '../object-kind.js'
 import { parseTime } from '../times.js'
 import { choiceText, eachValue, invalidChoice, macText } from './filter-values.js'
-import { byNumber, byText, type Filter, type ValueParser } from './filters.js'
+import {
+  byNumber,
+  byText,
+  type Filter,
+  isNegated,
+  splitSuffix,
+  type ValueParser,
+} from './filters.js'
+import { isMisspelling, misspelledName } from './misspellings.js'
+import type { ListQuery } from './query.js'
 
 export const familyFilter: Filter<{ readonly family: number }> = {
   ...byNumber(({ family }) => family),
@@ -50,6 +60,27 @@ const attributeParsers: ReadonlyMap<string, ValueParser> = new Map([
   ['mac', eachValue(macText)],
   ['expires', eachValue(text => timestamp(parseTime(text)))],
 ])
+
+/** Only filters that a missing value passes are checked. @param query has parsed values @throws ApiError 400 */
+export function refuseMisspelledFields(
+  query: ListQuery,
+  definitions: readonly CustomField[],
+): void {
+  const names = definitions.map(({ fieldName }) => fieldName)
+  for (const [parameter, values] of query.filters) {
+    const [name = '', suffix] = splitSuffix(parameter)
+    const field = /^cf_(.+)$/.exec(name)?.[1]
+    if (field === undefined || names.includes(field) || attributeParsers.has(field)) continue
+    const selectsMissing =
+      suffix === 'empty'
+        ? values.includes('true')
+        : isNegated(parameter) !== values.includes('null')
+    const given = foldCase(field)
+    const meant = names.find(one => foldCase(one) === given || isMisspelling(given, foldCase(one)))
+    if (selectsMissing && meant !== undefined)
+      throw invalidBody({ [parameter]: [misspelledName(field, meant).message] })
+  }
+}
 
 /** The filter `cf_NAME`; undefined if the definition disables it. */
 export function customFieldFilter(

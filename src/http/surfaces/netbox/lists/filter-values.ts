@@ -7,6 +7,7 @@ import { findChoice, parseDecimal, parseFlag } from '../../../request/filter-val
 import type { Context } from '../context.js'
 import { invalidBody, WrongValue } from '../errors.js'
 import { type Filter, isNegated, splitSuffix, type ValueParser } from './filters.js'
+import { isMisspelling, misspelledName } from './misspellings.js'
 import type { ListQuery } from './query.js'
 
 const ORDER_SUFFIXES: readonly string[] = ['gt', 'gte', 'lt', 'lte']
@@ -107,14 +108,15 @@ export type Named = { readonly name: string; readonly slug: string }
 
 /**
  * Replaces each name with its object's slug. A value that names nothing stays, because a tag, tenant or site needs no
- * definition, so a program may ask for one that nothing has yet.
- * @param objects is called again only if a name was given
+ * definition, so a program may ask for one that nothing has yet. In a negated filter, it must not be a misspelling.
+ * @param objects is called again only if a value is not a slug
  * @throws WrongValue
  */
 export async function slugsFor(
   values: readonly string[],
   objects: () => Iterable<Named>,
   { call }: Context,
+  isNegated: boolean,
 ): Promise<readonly string[]> {
   if (values.length === 0) return values
   const foldedOf = (text: string): string => foldCase(text.trim())
@@ -124,6 +126,13 @@ export async function slugsFor(
       candidates.get(form)?.push(object)
   })
   const slugs = values.map(text => slugAmong(text, candidates.get(foldedOf(text)) ?? []))
+  const unknown = [...candidates].flatMap(([text, found]) => (found.length === 0 ? text : []))
+  if (isNegated && unknown.length > 0)
+    await visitInSlices(call.access, objects(), ({ name, slug }) => {
+      const forms = [name, slug].map(foldedOf)
+      const wrong = unknown.find(text => forms.some(form => isMisspelling(text, form)))
+      if (wrong !== undefined) throw misspelledName(wrong, slug)
+    })
   const renamed = values.flatMap((text, index) =>
     slugs[index] === text.normalize('NFC') ? [] : [[slugs[index], foldedOf(text)] as const],
   )

@@ -225,7 +225,8 @@ export const vlanKind = defineNumberKind({
 export function byVlanGroup<Item>(read: Filter<Item>['read']): Filter<Item> {
   return {
     ...byText(read),
-    parse: (values, context) => slugsFor(values, () => groupNames(context), context),
+    parse: (values, context, isNegated) =>
+      slugsFor(values, () => groupNames(context), context, isNegated),
   }
 }
 
