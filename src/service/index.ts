@@ -202,6 +202,7 @@ export { scanExportEntries } from './exports/entries.js'
 export {
   type AskingList,
   hadEntries,
+  isKnownFieldValue,
   isKnownOwner,
   labelHistoryOf,
   type NameHistory,

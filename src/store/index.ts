@@ -65,7 +65,12 @@ export { readStateUsage } from './restore/state-usage.js'
 export { ScanError } from './scan/scan-slots.js'
 export type { CountedSlice, Scans } from './scan/scans.js'
 export { SearchIndexBusyError, SearchIndexFailedError } from './search-index/errors.js'
-export { lostLabelKey, lostOwnerKey, lostTagKey } from './search-index/indexing/loss-table.js'
+export {
+  lostFieldKey,
+  lostLabelKey,
+  lostOwnerKey,
+  lostTagKey,
+} from './search-index/indexing/loss-table.js'
 export {
   type CandidateQuery,
   type Candidates,

@@ -72,6 +72,25 @@ t.test('a filter that cannot be exact is refused', async t => {
   for (const query of ['owner=DevOps', 'tags=env=*']) t.same(await linesOf(admin, query), [], query)
 })
 
+t.test('a mistyped field or value is 404, and one that was in use gives an empty list', async t => {
+  const { admin, anna, make } = await start(t)
+  const released = await make('allocations', { ip: '10.2.0.9', custom_fields: { zone: 'DMZ' } })
+  const edited = await make('allocations', { ip: '10.1.2.9', custom_fields: { rack: 7 } })
+  t.same(await linesOf(admin, 'field=zone&value=dmz&family=6'), [])
+  await admin(`DELETE allocations/${released.id}`)
+  await admin(`PATCH allocations/${edited.id}`, { custom_fields: { rack: 8 } })
+  await admin('POST /api/extras/custom-fields/', {
+    name: 'ssh',
+    type: 'boolean',
+    object_types: ['ipam.ipaddress'],
+  })
+  for (const query of ['field=zone&value=dmz', 'field=rack&value=7', 'field=ssh&value=true'])
+    t.same(await linesOf(admin, query), [], query)
+  for (const query of ['field=zoen&value=dmz', 'field=zone&value=dzm'])
+    t.equal((await admin(`GET ${LIST}&${query}`)).status, 404, query)
+  t.equal((await anna(`GET ${LIST}&field=zone&value=dmz`)).status, 404, 'it stays hidden')
+})
+
 t.test('a list is not empty merely because its hosts are in another VRF', async t => {
   const { admin, make } = await start(t)
   await make('vrfs', { name: 'lab' })

@@ -3,7 +3,14 @@
 // exist. A confined caller learns only of what they see or saw.
 import { type LabelKey, labelForm, type WantedLabel } from '../../ledger/index.js'
 import { matchesTagPattern, tagValue } from '../../lib/index.js'
-import { lostLabelKey, lostOwnerKey, lostTagKey, type Reads } from '../../store/index.js'
+import {
+  type ListingQuery,
+  lostFieldKey,
+  lostLabelKey,
+  lostOwnerKey,
+  lostTagKey,
+  type Reads,
+} from '../../store/index.js'
 import type { Access } from '../access.js'
 import { ANY_CHANGE } from '../history/changes/search-changes.js'
 import {
@@ -68,18 +75,30 @@ export async function isKnownOwner(
   owner: string,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const filter = {
-    text: '',
-    vlanId: null,
-    vrfId: null,
-    within: null,
-    states: [],
-    tags: [],
-    field: null,
-  }
-  const query = { ...filter, owner, order: 'ip', descending: false, after: null, limit: 1 } as const
-  const { rows } = await access.view.searchIndex.listing(query, signal)
-  return rows.length > 0 || wasLost(access, lostOwnerKey(owner), signal)
+  return (
+    (await hasAddress(access, { owner }, signal)) || wasLost(access, lostOwnerKey(owner), signal)
+  )
+}
+
+/** Whether an address has this value in a custom field, or had it. */
+export async function isKnownFieldValue(
+  access: Access,
+  field: NonNullable<ListingQuery['field']>,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const lost = lostFieldKey(field.name, field.value)
+  return (await hasAddress(access, { field }, signal)) || wasLost(access, lost, signal)
+}
+
+async function hasAddress(
+  access: Access,
+  details: Partial<Pick<ListingQuery, 'owner' | 'field'>>,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const filter = { text: '', vlanId: null, vrfId: null, within: null, states: [], tags: [] }
+  const page = { order: 'ip', descending: false, after: null, limit: 1 } as const
+  const query = { ...filter, owner: null, field: null, ...details, ...page }
+  return (await access.view.searchIndex.listing(query, signal)).rows.length > 0
 }
 
 /** Whether something once had a label with this spelling, and lost it. */

@@ -8,7 +8,7 @@ import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
 import { nonAsciiPairs } from './full-text.js'
 
 /** Bump whenever the format or what is indexed changes. Files with another version are deleted. */
-const SEARCH_INDEX_VERSION = 17
+const SEARCH_INDEX_VERSION = 18
 /** A large sort takes as much again, and the C library does not return that memory to the system. */
 const CACHE_BYTES = 8 << 20
 const CHECKPOINT_PAGES = 4000

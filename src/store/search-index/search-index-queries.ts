@@ -106,7 +106,7 @@ export type ChangeQuery = {
   readonly address: Address | null
   /** Changes to addresses and blocks that start in this network. */
   readonly within?: Cidr
-  /** Changes in which something lost a tag or owner: a `lostTagKey`, `lostLabelKey` or `lostOwnerKey`. */
+  /** Changes in which something lost this `lostTagKey`, `lostLabelKey`, `lostOwnerKey` or `lostFieldKey`. */
   readonly lost?: string
   /** The VRF for `address` and `within`; the default VRF if omitted. */
   readonly vrfId?: number

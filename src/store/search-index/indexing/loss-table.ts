@@ -1,5 +1,5 @@
 // Writes the changes in which an address lost a host name or MAC, or something that a firewall's list may have lost a
-// tag or its owner. A new allocation loses nothing, so it costs no row.
+// tag, its owner or a custom field's value. A new allocation loses nothing, so it costs no row.
 import {
   type Change,
   type Image,
@@ -12,6 +12,7 @@ import {
 import { anyValuePattern, foldCase } from '../../../lib/index.js'
 import type { Database } from '../../open.js'
 import { packChangePosition } from '../../tables/change-encoding.js'
+import { fieldToken } from './listing-row.js'
 import { RowInserter } from './row-inserter.js'
 
 export const hostFields = ['mac_address', 'hostname'] as const
@@ -33,6 +34,8 @@ export function liveKeysOf(image: Image | null, field: HostField): readonly stri
 export const lostTagKey = (tag: string): string => `\n${tag.normalize('NFC')}`
 export const lostLabelKey = (key: LabelKey, form: string): string => `\n=${key}=${form}`
 export const lostOwnerKey = (owner: string): string => `\n=owner=${foldCase(owner)}`
+export const lostFieldKey = (name: string, value: unknown): string =>
+  `\n=field${fieldToken(name, value)}`
 
 /** What changes its place may leave a member's part of the plan, which for them is a loss too. */
 function lostTagKeysOf({ action, entity, before, after }: Change): string[] {
@@ -62,6 +65,17 @@ function lostOwnerKeysOf({ entity, before, after }: Change): string[] {
   return isKept ? [] : [lostOwnerKey(owner)]
 }
 
+function lostFieldKeysOf({ entity, before, after }: Change): string[] {
+  if (entity !== 'allocation') return []
+  const kept = hasMoved(before, after) ? [] : liveFieldKeysOf(after)
+  return liveFieldKeysOf(before).filter(key => !kept.includes(key))
+}
+
+function liveFieldKeysOf(image: Image | null): string[] {
+  const fields = image?.status === 'allocated' ? image.custom_fields : null
+  return Object.entries(fields ?? {}).map(([name, value]) => lostFieldKey(name, value))
+}
+
 function hasMoved(before: Image | null, after: Image | null): boolean {
   return ['vrf_id', 'network_id', 'cidr'].some(field => before?.[field] !== after?.[field])
 }
@@ -77,7 +91,11 @@ export class LossTable {
     const rows: [string, number][] = []
     for (const change of changes) {
       if (change.before === null) continue
-      for (const key of [...lostTagKeysOf(change), ...lostOwnerKeysOf(change)])
+      for (const key of [
+        ...lostTagKeysOf(change),
+        ...lostOwnerKeysOf(change),
+        ...lostFieldKeysOf(change),
+      ])
         rows.push([key, packChangePosition(change)])
       if (change.entity !== 'allocation') continue
       for (const field of hostFields) {

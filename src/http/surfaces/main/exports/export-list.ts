@@ -10,6 +10,7 @@ import {
   type AskingList,
   findOtherVrf,
   hadEntries,
+  isKnownFieldValue,
   isKnownOwner,
   labelHistoryOf,
   type NameHistory,
@@ -25,6 +26,7 @@ import { withSignal } from '../../../call-signal.js'
 import { pathAndParameters, withLongListSlot } from '../../../lists/lists.js'
 import { requestedTags, splitCommaList } from '../../../lists/tag-filter.js'
 import { isNotModified } from '../../../request/request-headers.js'
+import { fieldConditionOf } from '../addresses/detail-filter.js'
 import { wantedLabelsOf } from '../sites/inherited-labels.js'
 import {
   ExportQuery,
@@ -205,6 +207,21 @@ async function requireKnownNames(
   const { owner } = query
   if (owner !== undefined && !isFilled && !(await isKnownOwner(access, owner, signal)))
     requireKnown('unknown', 'owner', owner)
+  if (!isFilled) await requireKnownField(call, query, signal)
+}
+
+async function requireKnownField(
+  { access, view }: Call,
+  query: Query,
+  signal: AbortSignal,
+): Promise<void> {
+  const field = fieldConditionOf(query, view.reads)
+  if (field === null) return
+  // The definition of such a field lists its values, and `fieldConditionOf` has refused any other.
+  const type = view.reads.catalogue().customFieldNamed('ip', field.name)?.fieldType
+  if (type === 'boolean' || type === 'select') return
+  if (!(await isKnownFieldValue(access, field, signal)))
+    requireKnown('unknown', 'field value', `${field.name}=${field.value}`)
 }
 
 async function textOf({ access }: Call, spans: readonly Span[]): Promise<string> {
