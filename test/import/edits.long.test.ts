@@ -100,13 +100,13 @@ t.test('what cannot be applied is named', async t => {
   const importer = await having(t, pool, host(5, { hostname: 'scale' }))
   const check = (file: string, reason: RegExp) =>
     t.match(importer.preview(file, overwrite).rows.at(-1), { result: 'left-out', reason })
-  check(
-    fileOf({ ...pool, last_number: 99 }),
-    /last_number is 19 here and 99 .* cannot change that$/,
-  )
+  check(fileOf({ ...pool, kind: 'asn' }), /kind is .*vlan.* here and .* cannot change that$/)
   check(fileOf(pool, { ...pool, description: 'x' }), /the rows differ in description/)
   check(fileOf(host(5, { hostname: 'the scale', description: null })), /no valid host name$/)
-  check(fileOf(host(5, { nat_inside: '10.51.0.99' })), /10.51.0.99 is missing$/)
+  t.match(importer.preview(fileOf(host(5, { nat_inside: '10.51.0.99' })), overwrite).rows.at(-1), {
+    result: 'refused',
+    reason: /10.51.0.99 is missing$/,
+  })
   check('IP,Hostname,Expires\n10.51.0.5,scale,2091-01-01', /only our own export gives an expiry/)
 })
 
@@ -148,7 +148,11 @@ t.test('NAT goes by address, in whatever order, and never by an old id', async t
   ])
   t.strictSame(await importer.entries('&network=10.51.0.3/32'), [host(3)])
   const circle = [host(4, { nat_inside: '10.51.0.5' }), host(5, { nat_inside: '10.51.0.4' })]
-  t.match(said(importer.import(fileOf(...circle))), [/is missing, so it has no NAT/, 'add: '])
+  t.match(said(importer.import(fileOf(...circle))), [
+    /^add: .* no NAT/,
+    /^refused: .* is missing, so it has no NAT/,
+    'add: ',
+  ])
   importer.import(fileOf(...circle))
   t.strictSame(await importer.entries('&network=10.51.0.4/31'), circle)
 })

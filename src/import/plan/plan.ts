@@ -7,6 +7,7 @@ import { OTHER_ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
 import type { Item, ItemRow } from '../rows.js'
 import { type KeptAddress, Mentions } from './addresses/mentions.js'
+import { withRefusedLinks } from './addresses/nat.js'
 import { keepEditedRows } from './edited-export.js'
 import { separateReservedClouds } from './networks/cloud-vrfs.js'
 import type { PlacedItem } from './networks/implied-networks.js'
@@ -62,7 +63,7 @@ export function* makePlan(
     // A source reserves no address that the text of a row mentions, because a later listing may describe it otherwise.
     const finished =
       planner.source?.withMarks(vrfOf(row), planned) ?? mentions.watch(row, vrfOf(row), planned)
-    return unreadValues.watch(row, finished)
+    return withRefusedLinks(unreadValues.watch(row, finished))
   }
   const vrfOf = ({ item }: ItemRow) => planner.vrfs.nameHere('vrf' in item ? item.vrf : null)
   const plannedEarly = new Map<number, readonly PlannedRow[]>()

@@ -85,8 +85,9 @@ async function lookUp(
     if (!isShown) continue
     const network =
       at === undefined && showsHostNetwork(output) ? await readNetworkLines(client, one) : {}
+    const shown = isHumanReadable(output) ? await withInsideAddress(client, one) : one
     parts.push(
-      describe(one, isOnly && one.holder === null ? elsewhere : '', { ...network, ...related }),
+      describe(shown, isOnly && one.holder === null ? elsewhere : '', { ...network, ...related }),
     )
   }
   return { answers: held.length > 0 ? held : [answer], parts }
@@ -173,6 +174,36 @@ async function readSourceLines(client: Client, state: string, id: string): Promi
   })
   const { source = '', missing_since: since } = answer
   return { source, 'missing since': since === undefined ? '' : localTime(since) }
+}
+
+/** A NAT link stores the id of the inside allocation, and keeps it after that has ended. */
+async function withInsideAddress(
+  client: Client,
+  tenure: Api.AddressTenure,
+): Promise<Api.AddressTenure> {
+  const { holder } = tenure
+  const { nat_inside: id, ...others } = holder?.custom_fields ?? {}
+  if (holder === null || typeof id !== 'number') return tenure
+  const withFields = (custom_fields: Holder['custom_fields']): Api.AddressTenure => ({
+    ...tenure,
+    holder: { ...holder, custom_fields },
+  })
+  const inside = await readAllocation(client, `alloc-${id}`)
+  const hasEnded = inside?.released_at && Date.parse(inside.released_at) <= Date.parse(tenure.at)
+  if (inside === null || hasEnded) return withFields(others)
+  const { ip, network_id: networkId } = inside
+  const vrf = (await readNetworks(client, new Set([networkId]))).get(networkId)?.vrf ?? holder.vrf
+  return withFields({ ...others, nat_inside: vrf === holder.vrf ? ip : `${ip}@${vrf}` })
+}
+
+/** @returns null if it is no longer stored, or the caller may not see it */
+async function readAllocation(client: Client, id: string): Promise<Api.Allocation | null> {
+  try {
+    return await client.call({ method: 'GET', path: '/api/v1/allocations/{id}', params: { id } })
+  } catch (error) {
+    if (error instanceof RefusedError && [403, 404].includes(error.status)) return null
+    throw error
+  }
 }
 
 /** One line for each role, such as `dns server for: DHCP scope 10.1.10.0/24`. */

@@ -1,8 +1,10 @@
 // Finds the inside address of a NAT mapping. One that this import creates is found when the step runs, so it must come
 // first.
 import { addressFrom } from '../../address-from.js'
+import { type Clause, isClause } from '../../clauses/clause.js'
 import type { AddressItem } from '../../rows.js'
 import type { VrfPlanner } from '../networks/vrfs.js'
+import type { PlannedRow } from '../types.js'
 import type { AddressPlanner } from './addresses.js'
 
 export class NatPlanner {
@@ -49,4 +51,21 @@ export class NatPlanner {
       yield* chain.reverse()
     }
   }
+}
+
+/** A link whose inside address is missing is refused. If the rest of its row is imported, the link gets a row of its own. */
+export function* withRefusedLinks(rows: Iterable<PlannedRow>): Generator<PlannedRow> {
+  for (const row of rows) {
+    const missing = row.reason.find(isMissingInside)
+    if (missing === undefined) yield row
+    else if (row.step === null) yield { ...row, result: 'refused' }
+    else {
+      yield row
+      yield { ...row, result: 'refused', reason: [missing], changes: [], step: null }
+    }
+  }
+}
+
+function isMissingInside(one: Clause): boolean {
+  return isClause(one, 'row-no-nat') || isClause(one, 'row-inside-missing')
 }

@@ -93,3 +93,13 @@ t.test('hosts move, all or none, and to another VRF only if that is said', t =>
     ['move db -n net-1 -n net-2', 'only once', 2],
   ]),
 )
+
+t.test('who shows the inside address of a NAT link until it is released', t =>
+  run(t, [
+    ['add --ip 10.9.0.77 --vrf lab'],
+    ['add --ip 10.0.0.77 --field nat_inside=10.9.0.77@lab'],
+    ['who 10.0.0.77', 'nat_inside=10.9.0.77@lab'],
+    ['delete 10.9.0.77 --vrf lab'],
+    ['who 10.0.0.77', /^10.0.0.77 (?!.*nat_inside)/s],
+  ]),
+)
