@@ -63,6 +63,8 @@ const lacksMac = ({ mac }: FileHost) => mac === null
 const MASK = 1
 /** Picking out a setting or comparing a range takes this share of the time for reading a setting. */
 export const COMPARISON_SHARE = 1 / 16
+/** A setting of a subnet or pool is also turned into rules and losses, which takes several times as long as a host's. */
+const SCOPE_WEIGHT = 5
 
 export class Site<Of extends Subnet = Subnet> {
   readonly losses = new Losses()
@@ -125,7 +127,7 @@ export class Site<Of extends Subnet = Subnet> {
     this.#settingsRead += settingCount
     if (this.#settingsRead > DHCP_SETTINGS_MAX)
       throw tooLarge(
-        `gives its subnets, pools and hosts more than ${DHCP_SETTINGS_MAX} settings in all`,
+        `gives its subnets, pools and hosts more than ${DHCP_SETTINGS_MAX} settings in all, if those of subnets and pools count ${SCOPE_WEIGHT} times`,
       )
   }
 
@@ -182,11 +184,13 @@ export class Site<Of extends Subnet = Subnet> {
     if (this.rows.count > 0) this.rows.notes.push(...this.ignored.notes)
   }
 
-  /** Reading the settings takes minutes, but counting those that subnets and their hosts inherit is quick. */
+  /** Reading the settings takes minutes, but counting those that subnets, pools and hosts inherit is quick. */
   #refuseEarly(hostsOf: ReadonlyMap<Of | null, readonly Host<Of>[]>): void {
     const before = this.#settingsRead
-    for (const subnet of this.#subnets.values())
-      this.spend((1 + (hostsOf.get(subnet)?.length ?? 0)) * subnet.settings().length)
+    for (const subnet of this.#subnets.values()) {
+      this.spend((SCOPE_WEIGHT + (hostsOf.get(subnet)?.length ?? 0)) * subnet.settings().length)
+      for (const { settings } of subnet.pools?.() ?? []) this.spend(SCOPE_WEIGHT * settings.length)
+    }
     this.#settingsRead = before
   }
 
@@ -213,10 +217,15 @@ export class Site<Of extends Subnet = Subnet> {
     const isUsable = (ip: string) => contains(cidr, ip) && !unusable.includes(ip)
     const lose: Lose = isIdle ? () => {} : this.#loseOnce(cidr, guests)
     const ofGuests = guests.settingsIn(realmsOf(subnet))
-    const read = (list: readonly Setting[]) => this.#read([...list, ...ofGuests], mask)
+    const read = (list: readonly Setting[], weight?: number) =>
+      this.#read([...list, ...ofGuests], mask, weight)
     const filePools = subnet.pools?.() ?? []
-    const ofPools = filePools.map(pool => read(pool.settings))
-    const settings = settingsOfScope(read(subnet.settings()), ofPools, hosts.length > 0)
+    const ofPools = filePools.map(pool => read(pool.settings, SCOPE_WEIGHT))
+    const settings = settingsOfScope(
+      read(subnet.settings(), SCOPE_WEIGHT),
+      ofPools,
+      hosts.length > 0,
+    )
 
     const { pools, pins } = addressesOf(
       { cidr, unusable, exclusions: subnet.scope.exclusions, settings },
@@ -254,8 +263,8 @@ export class Site<Of extends Subnet = Subnet> {
   }
 
   /** @param mask the subnet's, which every client gets anyway */
-  #read(list: readonly Setting[], mask?: string): Settings {
-    this.spend(spreadCountOf(list))
+  #read(list: readonly Setting[], mask?: string, weight = 1): Settings {
+    this.spend(weight * spreadCountOf(list))
     const settings = settingsOf(list)
     if (settings.get(MASK)?.every(({ value }) => value === mask)) settings.delete(MASK)
     return settings

@@ -55,6 +55,13 @@ t.test('a file whose hosts inherit too many settings is refused before they are 
   })
 })
 
+t.test('the settings of subnets count more than those of hosts', async t => {
+  const subnetOf = (n: number): string =>
+    `subnet 10.${n >> 8}.${n & 255}.0 netmask 255.255.255.0 {}`
+  const file = `${repeat(4000, n => `odd${n};`)} ${repeat(4000, subnetOf)}`
+  t.throws(() => summarizeRows(file), { message: /more than 20000000 settings in all/ })
+})
+
 t.test('conditional site option spaces count towards the limit of settings', async t => {
   const branchOf = (n: number): string =>
     `if option user-class = "u${n}" { site-option-space "s"; option s.a "x"; }`
