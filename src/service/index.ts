@@ -137,7 +137,7 @@ export { nonVoterIdsOf } from './cluster/non-voters.js'
 export type { SecretChange } from './cluster/secret-change.js'
 export { secretChangeOf, secretNames, secretSteps } from './cluster/secret-change.js'
 export type { Upgrade } from './cluster/upgrade.js'
-export { describeHold, upgradeOf, warnOfLastHold } from './cluster/upgrade.js'
+export { describeHold, requireRemainingHold, upgradeOf, warnOfLastHold } from './cluster/upgrade.js'
 export { type Consistency, LINEARIZABLE, LOCAL_READ } from './consistency.js'
 export {
   type DecisionQuestion,

@@ -275,6 +275,8 @@ export const topics: readonly Topic[] = [
       'join-clock':
         'The clock skew between the new node and the existing node is more than a minute.',
       'join-unreachable': "The existing node cannot connect to the new node's Raft port.",
+      'last-upgrade-hold':
+        'No other node is known to have the upgrade hold, so removing or replacing this one could make the upgrade final. Restart another node with the hold first, or add `drop_upgrade_hold=true`.',
       'member-unreachable':
         'The node cannot be promoted now, because it does not answer the leader or its disk hangs.',
       'not-electable':

@@ -1028,6 +1028,7 @@ export type Paths = {
       }
       query?: {
         readonly force?: boolean | undefined
+        readonly drop_upgrade_hold?: boolean | undefined
       }
       answer: undefined
     }
@@ -1056,6 +1057,9 @@ export type Paths = {
   }
   '/api/v1/cluster/replace': {
     POST: {
+      query?: {
+        readonly drop_upgrade_hold?: boolean | undefined
+      }
       body: Api.Replacement
       answer: undefined
     }

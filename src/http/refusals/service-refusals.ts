@@ -1,5 +1,5 @@
 // HTTP status and message for each of the service's own refusals. A new code does not compile until it is listed.
-import { asReason, roughDuration } from '../../lib/index.js'
+import { asReason, lastHoldWarning, roughDuration } from '../../lib/index.js'
 import type { ServiceRefusal } from '../../service/index.js'
 import { tokenError } from '../access/token-errors.js'
 import { ApiError, invalidValueError, quoted } from '../answer/api-error.js'
@@ -49,6 +49,13 @@ const serviceErrors: ServiceErrors = {
       'quorum-at-risk',
       `Node ${nodeId} is the last voter and cannot be ${reductionVerbs[change]}, even by force. Add another node and wait until it has caught up, or promote a non-voter.`,
       { voters: [], live: [] },
+    ),
+  'last-upgrade-hold': ({ nodeId }) =>
+    new ApiError(
+      409,
+      'last-upgrade-hold',
+      `${lastHoldWarning(nodeId)} To go on without the hold, add drop_upgrade_hold=true.`,
+      { node_id: nodeId },
     ),
   'member-unreachable': ({ nodeId, isDiskStuck }) =>
     new ApiError(

@@ -36,6 +36,7 @@ export type MemberRefusal =
     }
   | { readonly code: 'last-voter'; readonly nodeId: number; readonly change: Reduction }
   | { readonly code: 'member-unreachable'; readonly nodeId: number; readonly isDiskStuck: boolean }
+  | { readonly code: 'last-upgrade-hold'; readonly nodeId: number }
   | { readonly code: 'no-successor' }
   | (Pending & { readonly code: 'member-change-pending'; readonly timeoutMs: number })
 

@@ -2,6 +2,7 @@
 import { COMMAND_VERSION } from '../../ledger/index.js'
 import { mayHaveLastHold, nodeList, PREVIOUS_RELEASE, roughDuration } from '../../lib/index.js'
 import type { Access } from '../access.js'
+import { ServiceRefused } from '../refusals.js'
 import type { Attention } from './attention.js'
 import type { Examination } from './health.js'
 import { nonVoterIdsOf } from './non-voters.js'
@@ -31,12 +32,28 @@ export function upgradeOf({ cluster, reports, upgradeHolders = [] }: Examination
 
 /** Call it before the node is removed or replaced, while its hold still counts. */
 export function warnOfLastHold(access: Access, nodeId: number): void {
+  if (hasLastHold(access, nodeId)) access.warn([{ code: 'last-upgrade-hold', node: nodeId }])
+}
+
+/**
+ * A final upgrade cannot be rolled back, so the last hold goes only on request. A repeated request changes nothing.
+ * @param successorId the node that replaces it, if any
+ * @throws ServiceRefused last-upgrade-hold
+ */
+export function requireRemainingHold(access: Access, nodeId: number, successorId?: number): void {
+  const members = access.view.reads.cluster()?.members ?? []
+  const isStaying = members.some(one => one.nodeId === nodeId && !one.leaving)
+  const isRepeated = members.some(one => one.nodeId === successorId && one.replaces === nodeId)
+  if (isStaying && !isRepeated && hasLastHold(access, nodeId))
+    throw new ServiceRefused({ code: 'last-upgrade-hold', nodeId })
+}
+
+function hasLastHold(access: Access, nodeId: number): boolean {
   const { cluster } = access.service
   const commandVersion = access.view.reads.cluster()?.commandVersion ?? COMMAND_VERSION
-  if (commandVersion >= COMMAND_VERSION) return
+  if (commandVersion >= COMMAND_VERSION) return false
   const isVersionKnown = cluster.softwareVersionOf(nodeId) !== null
-  if (mayHaveLastHold({ nodeId, isVersionKnown }, cluster.upgradeHolders?.() ?? []))
-    access.warn([{ code: 'last-upgrade-hold', node: nodeId }])
+  return mayHaveLastHold({ nodeId, isVersionKnown }, cluster.upgradeHolders?.() ?? [])
 }
 
 /** Such as `upgrade.hold on nodes 1, 3`. */

@@ -27,7 +27,7 @@ export function AddByHand({ status, replaces, isNonVoting, children, onClose }: 
   const example = `node${nodeId}.example.com:5001`
   const send = async (): Promise<void> => {
     const node: NewNode = { node_id: Number(nodeId), addr: typedAddress }
-    await (replaces ? replaceMember(replaces.node_id, node) : addMember(node, isNonVoting))
+    await (replaces ? replaceMember(replaces, status, node) : addMember(node, isNonVoting))
     navigate('cluster')
   }
   return (

@@ -75,7 +75,9 @@ function Joining({ member, status }: Props): ReactNode {
       {waitReason && isReachable && <p className="soon-word">{waitText(member)}</p>}
       {isAdmin && isReachable && <LastHoldWarning member={member} status={status} />}
       {isAdmin && (
-        <ActionButton work={() => removeMember(node)}>{t('stopAdding', { node })}</ActionButton>
+        <ActionButton work={() => removeMember(member, status)}>
+          {t('stopAdding', { node })}
+        </ActionButton>
       )}
     </>
   )

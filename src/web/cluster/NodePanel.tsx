@@ -80,7 +80,7 @@ function Removal({ member, status }: Omit<Props, 'onClose'>): ReactNode {
   const [refusalMessage, setRefusalMessage] = useState('')
   const send = async (isForced: boolean): Promise<void> => {
     try {
-      const outcome = await removeMember(id, isForced)
+      const outcome = await removeMember(member, status, isForced)
       if (outcome === 'done') showNotice(t('nodeRemovedCanStop', { node: id }))
       navigate('cluster')
     } catch (error) {
@@ -102,7 +102,7 @@ function Removal({ member, status }: Omit<Props, 'onClose'>): ReactNode {
             name={t('nodeN', { node: id })}
             button={t('removeByForce')}
             consequence={t('goesWithNode', { node: id })}
-            preview={() => removalOf(id, true)}
+            preview={() => removalOf(member, status, true)}
             send={() => send(true)}
           />
         </>
@@ -110,7 +110,7 @@ function Removal({ member, status }: Omit<Props, 'onClose'>): ReactNode {
         <Confirm
           button={t('removeNode')}
           consequence={t('goesWithNode', { node: id })}
-          preview={() => removalOf(id, false)}
+          preview={() => removalOf(member, status, false)}
           send={() => send(false)}
         />
       )}

@@ -1,7 +1,7 @@
 // Which nodes hold an upgrade, and how far back the cluster can still go.
 import type { ReactNode } from 'react'
 import { t } from '../ui/i18n'
-import type { Member, Status } from './status'
+import { type Member, mayHaveLastHold, type Status } from './status'
 
 export function UpgradeHold({ status: { upgrade } }: { readonly status: Status }): ReactNode {
   if (!upgrade?.held_by.length) return null
@@ -15,13 +15,11 @@ export function UpgradeHold({ status: { upgrade } }: { readonly status: Status }
 
 type WarningProps = { readonly member: Member; readonly status: Status }
 
-/** Shown before a node is removed or replaced. A node whose version is unknown may have the last hold. */
-export function LastHoldWarning({ member, status: { upgrade } }: WarningProps): ReactNode {
-  if (!upgrade) return null
-  const { held_by: holders } = upgrade
-  const mayBeLast =
-    holders.length === 0
-      ? member.command_version == null
-      : holders.every(id => id === member.node_id)
-  return mayBeLast && <p className="soon-word">{t('lastUpgradeHold', { node: member.node_id })}</p>
+/** Shown before a node is removed or replaced. */
+export function LastHoldWarning({ member, status }: WarningProps): ReactNode {
+  return (
+    mayHaveLastHold(member, status) && (
+      <p className="soon-word">{t('lastUpgradeHold', { node: member.node_id })}</p>
+    )
+  )
 }

@@ -2,6 +2,7 @@
 import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Method, Path, Request } from '../api/request'
+import { type Member, mayHaveLastHold, type Status } from './status'
 import { statusKey } from './useStatus'
 
 /** A slow change returns 503 but continues in the background. */
@@ -38,11 +39,17 @@ export const addMember = (node: NewNode, isNonVoting: boolean) =>
     path: '/api/v1/cluster/nodes',
     body: { ...node, ...(isNonVoting && { voting: false }) },
   })
-export const replaceMember = (oldId: number, node: NewNode) =>
+/** The console has shown `LastHoldWarning` beside the button, so pressing it is the user's consent. */
+const holdQuery = (member: Member, status: Status) => ({
+  drop_upgrade_hold: mayHaveLastHold(member, status) || undefined,
+})
+
+export const replaceMember = (old: Member, status: Status, node: NewNode) =>
   requestChange({
     method: 'POST',
     path: '/api/v1/cluster/replace',
-    body: { ...node, old_node_id: oldId },
+    query: holdQuery(old, status),
+    body: { ...node, old_node_id: old.node_id },
   })
 /** Cancels a pending removal. */
 export const cancelRemoval = (id: number) =>
@@ -51,13 +58,14 @@ export const transferLeader = (to: number) =>
   requestChange({ method: 'POST', path: '/api/v1/cluster/transfer', body: { node_id: to } })
 
 export const removalOf = (
-  id: number,
+  member: Member,
+  status: Status,
   isForced: boolean,
 ): Request<'DELETE', '/api/v1/cluster/nodes/{id}'> => ({
   method: 'DELETE',
   path: '/api/v1/cluster/nodes/{id}',
-  params: { id },
-  query: { force: isForced || undefined },
+  params: { id: member.node_id },
+  query: { force: isForced || undefined, ...holdQuery(member, status) },
 })
 export const promotionOf = (id: number): Request<'POST', '/api/v1/cluster/nodes/{id}/promote'> => ({
   method: 'POST',
@@ -73,7 +81,8 @@ export const demotionOf = (
   params: { id },
   query: { force: isForced || undefined },
 })
-export const removeMember = (id: number, isForced = false) => requestChange(removalOf(id, isForced))
+export const removeMember = (member: Member, status: Status, isForced = false) =>
+  requestChange(removalOf(member, status, isForced))
 export const promoteMember = (id: number) => requestChange(promotionOf(id))
 export const demoteMember = (id: number, isForced: boolean) =>
   requestChange(demotionOf(id, isForced))

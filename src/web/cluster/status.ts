@@ -143,3 +143,12 @@ export function isOutdated({ program }: Member, { members }: Status): boolean {
 /** A non-voter may not reach the other non-voters, and cannot tell a WAN outage from the loss of the voters. */
 export const isFromNonVoter = ({ members, node_id: askedId }: Status): boolean =>
   members.some(member => member.node_id === askedId && isNonVoter(member))
+
+/** A node whose version is unknown may have the last upgrade hold. */
+export function mayHaveLastHold(member: Member, { upgrade }: Status): boolean {
+  if (!upgrade) return false
+  const { held_by: holders } = upgrade
+  return holders.length === 0
+    ? member.command_version == null
+    : holders.every(id => id === member.node_id)
+}

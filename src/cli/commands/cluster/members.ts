@@ -3,20 +3,15 @@
 
 import { Command } from 'commander'
 import type { Api } from '../../../client/index.js'
-import { type Client, RefusedError, UnreachableError } from '../../../client/index.js'
-import {
-  escapeControls,
-  hasCaughtUp,
-  lastHoldWarning,
-  mayHaveLastHold,
-} from '../../../lib/index.js'
+import { RefusedError } from '../../../client/index.js'
+import { escapeControls, hasCaughtUp } from '../../../lib/index.js'
 import { awaitMemberChange, type MemberChange } from '../../await-member-change.js'
 import { type DryRunOptions, showDryRun, withDryRunOption } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { named } from '../../named-argument.js'
 import { show } from '../../output/output.js'
 import { positiveNumber, wholeNumber } from '../../parse.js'
-import { confirmOrTimeOut } from '../../timed-question.js'
+import { confirmHoldDrop, sendChange } from './last-hold.js'
 
 /** `doneMessage` is printed on completion. */
 type Change = MemberChange & {
@@ -26,7 +21,6 @@ type Change = MemberChange & {
 const NODES = '/api/v1/cluster/nodes'
 /** Long enough for distant nodes. A request that times out is repeated, which moves the leader again if it has no id. */
 const TRANSFER_TIMEOUT_SECONDS = 4
-const HOLD_CHECK_TIMEOUT_MS = 5_000
 
 export function memberCommands(io: ProcessIo): Command[] {
   const run = (command: Command, change: Change) => runChange(command, io, change)
@@ -47,7 +41,7 @@ export function memberCommands(io: ProcessIo): Command[] {
     .description('remove a node permanently; a leader first transfers leadership')
     .addArgument(named('<id>', 'nodes', 'id of the node to remove').argParser(wholeNumber))
     .option('--force', 'remove the node even if no quorum of the remaining voters is reachable')
-    .option('-y, --yes', 'do not prompt if the node is the last one with the upgrade hold')
+    .option('-y, --yes', 'go on even if the node is the last one with the upgrade hold')
   withDryRunOption(remove).action((id: number, options: ForceOption & DryRunOptions) =>
     (options.dryRun ? previewRemoval : runChange)(remove, io, removal(id, options)),
   )
@@ -67,7 +61,7 @@ export function memberCommands(io: ProcessIo): Command[] {
     )
     .option('--api-address <host:port>', 'HTTP address of the new node (default: query the node)')
     .option('--no-vote', 'make the new node a non-voting node, even if the old one votes')
-    .option('-y, --yes', 'do not prompt if the node is the last one with the upgrade hold')
+    .option('-y, --yes', 'go on even if the node is the last one with the upgrade hold')
   replace.action((oldId: number, id: number, address: string, options: AdditionOptions) =>
     run(replace, replacement(oldId, id, addition(id, address, options))),
   )
@@ -207,17 +201,19 @@ function transferTo(id: number | undefined): Change {
 
 async function runChange(command: Command, io: ProcessIo, change: Change): Promise<void> {
   const { client, output, warn } = contextOf(command, io)
-  const { wait = true, timeout, yes } = command.opts<ChangeOptions>()
-  const { removedNodeId } = change
-  if (removedNodeId !== null && (await removesLastHold(client, removedNodeId))) {
-    warn(lastHoldWarning(removedNodeId))
-    if (!yes) await confirmOrTimeOut(io, `Remove node ${removedNodeId}?`)
-  }
-  const status = await awaitMemberChange(client, change, {
-    wait,
-    timeoutMs: timeout === undefined ? null : timeout * 1000,
-    onProgress: message => io.stderr(`${message} …\n`),
-  }).catch(throwWithForceOption)
+  const { wait = true, timeout, yes = false } = command.opts<ChangeOptions>()
+  const mayDropHold = await confirmHoldDrop({ client, warn, io }, change.removedNodeId, yes)
+  const status = await sendChange(change.request, mayDropHold, request =>
+    awaitMemberChange(
+      client,
+      { ...change, request },
+      {
+        wait,
+        timeoutMs: timeout === undefined ? null : timeout * 1000,
+        onProgress: message => io.stderr(`${message} …\n`),
+      },
+    ),
+  ).catch(throwWithOptionNames)
   const text = wait ? change.doneMessage(status) : 'The change is under way: ipam cluster status'
   if (output.format === 'json') output.write(`${JSON.stringify({ done: wait })}\n`)
   else await show(output, { done: wait }, () => text)
@@ -226,8 +222,9 @@ async function runChange(command: Command, io: ProcessIo, change: Change): Promi
 async function previewRemoval(command: Command, io: ProcessIo, change: Change): Promise<void> {
   const { client, output } = contextOf(command, io)
   const { request, removedNodeId: id } = change
+  const { yes = false } = command.opts<ChangeOptions>()
   await showDryRun({ io, output }, async () => {
-    await client.preview(request).catch(throwWithForceOption)
+    await sendChange(request, yes, one => client.preview(one)).catch(throwWithOptionNames)
     return {
       answer: { removed: id },
       lines: [`This would remove node ${id}. Its id could not be used again.`],
@@ -235,30 +232,13 @@ async function previewRemoval(command: Command, io: ProcessIo, change: Change): 
   })
 }
 
-/** The server names its query parameter, for which the command line has an option. */
-function throwWithForceOption(error: unknown): never {
-  if (error instanceof RefusedError) error.message = error.message.replace('force=true', '--force')
+/** The server names its query parameters, for which the command line has options. */
+function throwWithOptionNames(error: unknown): never {
+  if (error instanceof RefusedError)
+    error.message = error.message
+      .replace('force=true', '--force')
+      .replace('drop_upgrade_hold=true', '--yes')
   throw error
-}
-
-/** The server's own warning arrives only after the removal. An unavailable status must not block a repair. */
-async function removesLastHold(client: Client, nodeId: number): Promise<boolean> {
-  try {
-    const status: Api.ClusterStatus = await client.call({
-      method: 'GET',
-      path: '/api/v1/cluster/status',
-      timeoutMs: HOLD_CHECK_TIMEOUT_MS,
-    })
-    const member = findMember(status, nodeId)
-    if (status.upgrade == null || member === undefined) return false
-    return mayHaveLastHold(
-      { nodeId, isVersionKnown: member.command_version != null },
-      status.upgrade.held_by,
-    )
-  } catch (error) {
-    if (error instanceof RefusedError || error instanceof UnreachableError) return false
-    throw error
-  }
 }
 
 function catchUpProgress(member: Api.Member): string {

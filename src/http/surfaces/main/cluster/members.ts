@@ -8,6 +8,7 @@ import {
   awaitRemoval,
   correctAddresses,
   requireLiveQuorum,
+  requireRemainingHold,
   requireRemainingVoter,
   transferLeadership,
   warnOfLastHold,
@@ -35,6 +36,12 @@ const force = Type.Optional(
   Type.Boolean({
     description:
       'Proceed even if no majority of the remaining voters could store a write. At least one voter must remain.',
+  }),
+)
+const dropUpgradeHold = Type.Optional(
+  Type.Boolean({
+    description:
+      'Proceed even if no other node is known to have the upgrade hold, so that the upgrade can become final.',
   }),
 )
 const notFound = { description: 'No such member.', schema: ErrorBody }
@@ -72,11 +79,11 @@ const removeNode = defineRoute({
   tag,
   summary: 'Remove a node',
   description:
-    'Returns when done. A leader hands over first. The id is never reused. Removing a node that is replacing another cancels the replacement. Unless forced, removal waits (`held` in the status) until a majority can store writes without the node. Removing the last node with an upgrade hold gives the warning `last-upgrade-hold`.',
+    'Returns when done. A leader hands over first. The id is never reused. Removing a node that is replacing another cancels the replacement. Unless forced, removal waits (`held` in the status) until a majority can store writes without the node. Removing the last node with an upgrade hold needs `drop_upgrade_hold`, even if forced.',
   permission: 'admin',
   guarded: true,
   previewable: true,
-  query: Type.Object({ force }),
+  query: Type.Object({ force, drop_upgrade_hold: dropUpgradeHold }),
   answers: {
     204: { description: 'The node is removed and can be stopped.' },
     404: notFound,
@@ -87,6 +94,7 @@ const removeNode = defineRoute({
     const nodeId = nodeIdOf(call.param('id'))
     if (query.force === true) await requireRemainingVoter(call.access, nodeId)
     else await requireLiveQuorum(call.access, nodeId)
+    if (!query.drop_upgrade_hold) requireRemainingHold(call.access, nodeId)
     warnOfLastHold(call.access, nodeId)
     const forced = query.force === true ? ({ forced: true } as const) : {}
     // In place of a body, so that one Idempotency-Key cannot stand for both kinds of removal.
@@ -104,13 +112,14 @@ const replaceNode = defineRoute({
   tag,
   summary: 'Replace a node',
   description:
-    'The new node catches up as a learner; then one joint change makes it a voter and removes the old one. The replacement of a non-voter is a non-voter too, unless `voting` is true. It may reuse the address of an old node whose disk was lost. The status shows progress. Posting it again corrects the addresses of a new node that has never connected. Replacing the last node with an upgrade hold gives the warning `last-upgrade-hold`.',
+    'The new node catches up as a learner; then one joint change makes it a voter and removes the old one. The replacement of a non-voter is a non-voter too, unless `voting` is true. It may reuse the address of an old node whose disk was lost. The status shows progress. Posting it again corrects the addresses of a new node that has never connected. Replacing the last node with an upgrade hold needs `drop_upgrade_hold`.',
   permission: 'admin',
   guarded: true,
+  query: Type.Object({ drop_upgrade_hold: dropUpgradeHold }),
   body: Replacement,
   example: { old_node_id: 1, node_id: 5, addr: 'node5.example.com:5005' },
   answers: { 204: { description: 'It is being replaced.' }, 404: notFound, 409: conflict },
-  handle: async (call, { body }) => {
+  handle: async (call, { body, query }) => {
     requireCluster(call)
     const { old_node_id: replaces } = body
     const addCommand = addMemberCommand(body)
@@ -121,6 +130,7 @@ const replaceNode = defineRoute({
       replaces,
       ...(reusesAddress ? ({ inPlace: true } as const) : {}),
     }
+    if (!query.drop_upgrade_hold) requireRemainingHold(call.access, replaces, body.node_id)
     warnOfLastHold(call.access, replaces)
     const { headers } = await addOrCorrect(call, command, body)
     return { status: 204, body: null, headers }
