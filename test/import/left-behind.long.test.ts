@@ -162,7 +162,7 @@ t.test('a site is taken over past a refused network, and again for later leases'
     { cidr: '10.0.0.0/24' },
     { cidr: '10.0.5.0/24', lease_count: 1 },
   ])
-  t.match(await run('dhcp set --all --take-over'), { code: 0, out: /^No network waits/ })
+  t.match(await run('dhcp set --all --take-over'), { code: 0, out: /^No network awaits cutover/ })
   const scopes: Api.DhcpScope[] = await json('dhcp set --all --dns 192.0.2.1')
   t.same(
     scopes.map(({ dns_servers }) => dns_servers),

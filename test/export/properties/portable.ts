@@ -17,7 +17,7 @@ const history = [
   'moved_from',
   'moved_to',
 ]
-const creators = ['created_by', 'updated_by', 'user_id']
+const creators = ['created_by', 'updated_by', 'user_id', 'holder_origin']
 const countries = ['country', 'country_code', 'continent']
 const sources = ['source', 'missing_since']
 const notCarried = new Set([
