@@ -7,6 +7,7 @@ import { promisify } from 'node:util'
 import type { Test } from 'tap'
 import { COMMAND_VERSION_MIN } from '../../src/ledger/index.js'
 import { readOfflineState } from '../../src/store/index.js'
+import { restoreExtraCertificates } from '../support/extra-certificates.js'
 import { Daemon, dataDirectoryOf, makeCluster, projectRoot } from '../support/processes.js'
 import { RELEASES, type Release } from '../support/releases.js'
 import { t } from '../support/tap.js'
@@ -45,6 +46,7 @@ type Backup = Stored & { readonly file: string; readonly secretFile: string }
 
 const run = promisify(execFile)
 
+restoreExtraCertificates()
 t.setTimeout(60 * 60_000)
 
 for (const release of RELEASES)
