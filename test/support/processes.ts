@@ -23,9 +23,9 @@ export function ipamProgram(): string {
 
 /**
  * Below the ephemeral range (Linux: from 32768), where an outgoing connection could take a port just before the daemon
- * listens on it.
+ * listens on it. Above 10080, the highest port to which `fetch` refuses to connect.
  */
-const PORTS = { first: 10_000, last: 32_000 }
+const PORTS = { first: 10_100, last: 32_000 }
 /** IPAM_TEST_PORTS=21000-21999 restricts the range, for several checkouts on one machine. */
 const [envFirst, envLast] = (process.env.IPAM_TEST_PORTS ?? '').split('-').map(Number)
 const PORT_TRIES_MAX = 1_000

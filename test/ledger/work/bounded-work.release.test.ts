@@ -56,6 +56,11 @@ const capped: readonly (readonly [commands: RegExp, source: RegExp, limit: strin
     /^claims INDEXED BY claims_by_address WHERE network_id = \? AND last >= \?/,
     '4,000 objects in one deletion',
   ],
+  [
+    /^zone\.update$/,
+    /^claims INDEXED BY claims_by_address WHERE network_id = \? AND last >= \?/,
+    '4,096 addresses for the warning about names that leave a zone',
+  ],
   // The search for a free subnet skips every address at which a device was seen.
   [/^network\.create$/, /^sightings .* \+seen_ms >= \?/, '65,536 reads of sightings'],
 ]
