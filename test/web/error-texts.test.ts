@@ -55,6 +55,9 @@ function failureOf(refusal: Refusal): Failure {
 const NOT_MET =
   /^(no-console|list-incomplete|method-not-allowed|unsupported-.+|address-not-allowed|access-token-needed|ip-.+|invalid-ip-format|join-.+|invitation-(unknown|expired|revoked|used)|other-cluster|dns-(update-refused|prerequisite-failed)|person-needed|rate-limited)$/
 
+/** Errors that the ledger does not raise have no sample. These are the fields that their texts need. */
+const REQUIRED_FIELDS: Record<string, object> = { 'last-upgrade-hold': { node_id: 3 } }
+
 t.test('every code that the console can meet has a text in every language', async t => {
   const codes = [...statusesByCode(textsIn('src/http', '.ts')).keys()]
   const failures = codes
@@ -62,7 +65,7 @@ t.test('every code that the console can meet has a text in every language', asyn
     .map(code =>
       code in refusalSamples
         ? failureOf(refusalSamples[code as Refusal['code']])
-        : { code, fields: {}, english: 'English.' },
+        : { code, fields: REQUIRED_FIELDS[code] ?? {}, english: 'English.' },
     )
   t.ok(failures.length > 100)
   const allKeys = [...new Set(translations.flatMap(language => Object.keys(textsOf(language))))]
