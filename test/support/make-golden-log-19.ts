@@ -158,4 +158,4 @@ function record(): readonly ApplyEntry[] {
   return script.entries
 }
 
-await writeGoldenFixture(19, record, { isReleased: false })
+await writeGoldenFixture(19, record)
