@@ -93,6 +93,8 @@ const CONNECT_TIMEOUT_MS = 2_000
 export class Client {
   readonly #options: ClientOptions
   readonly #servers: string[]
+  /** The server that sent the latest response. Without `failover`, `server` may be one that is down. */
+  protected lastResponder = ''
 
   constructor(options: ClientOptions) {
     this.#options = options
@@ -247,6 +249,7 @@ export class Client {
       try {
         const sent = { method, headers, body, signal, ca, connectTimeoutMs }
         const answer = await send(urlOf(server, request), sent)
+        this.lastResponder = server
         const response = {
           ...answer,
           body: chunksOf(idle?.watch(answer.body) ?? answer.body, signal),

@@ -67,7 +67,7 @@ export class CommandClient extends Client {
         if (reason !== 'no-leader') throw error
       }
       this.#readsOldData = true
-      this.#habits.onOldData?.(this.server)
+      this.#habits.onOldData?.(this.lastResponder)
     }
     try {
       return await super.callWithHeaders<Body>(
