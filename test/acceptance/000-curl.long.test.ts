@@ -1,6 +1,6 @@
 // Runs the 31 curl examples of the /ipam specification (test/fixtures/document-000.md) in order, against three nodes
 // behind HAProxy. Each response must have the documented status and fields, and echo the values of the request. Only
-// the server address, the token and placeholder ids are replaced.
+// the server address, the token, the webhook's receiver and placeholder ids are replaced.
 import type { Test } from 'tap'
 import { hasHaproxy } from '../support/haproxy.js'
 import { t } from '../support/tap.js'
@@ -35,7 +35,8 @@ t.test('every curl example of the /ipam specification gets its documented respon
   const { urls, adminToken } = await startSignedInCluster(t, 3, FAST_ALERTS_ENVIRONMENT)
   const baseUrl = hasHaproxy() ? await haproxyFor(t, urls) : (urls[0] ?? '')
   const world = new IpamTestClient(baseUrl, adminToken)
-  const ids = new Map<string, string>()
+  // The example's webhook receives the events of later examples, which must not leave this machine.
+  const ids = new Map<string, string>([['https://your-app.com', baseUrl]])
   const examples = readCurlExamples()
   t.equal(examples.length, 31)
   for (const example of examples) {

@@ -123,7 +123,7 @@ const clientExercise = `
 import json
 region = client.convert_reservation(reservation["reservation_id"], region_name="Production Network", owner="DevOps")
 share = client.create_share("region", region["resource_id"], 30, "for all to see")
-hook = client.create_webhook("https://your-app.com/webhooks/ipam", ["region.created"], "made by the SDK")
+hook = client.create_webhook("http://127.0.0.1:9/webhooks/ipam", ["region.created"], "made by the SDK")
 said = {
   "listed": [one["reserved_address"] for one in client.list_reservations(status="converted", resource_type="region")["results"]],
   "shares": [one["share_id"] for one in client.list_shares()["shares"]] == [share["share_id"]],

@@ -23,7 +23,7 @@ export const url = Type.String({
   minLength: 1,
   maxLength: URL_CHARS_MAX,
   description: 'http or https, without a user name.',
-  examples: ['https://your-app.com/webhooks/ipam'],
+  examples: ['https://app.example.com/webhooks/ipam'],
 })
 
 export const webhookDescription = { ...description, maxLength: DESCRIPTION_CHARS_MAX }
