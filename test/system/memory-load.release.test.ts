@@ -1,3 +1,4 @@
+// Runs alone: its clients saturate three nodes, and a request that times out fails the test.
 // Three nodes that may count on 1 GB each get large pages, stalled watchers, stalled uploads and previews at the same
 // time. Allocations must go on, and no node may outgrow its memory. MEMORY_LOAD_SECONDS sets the duration.
 import { createHash } from 'node:crypto'
