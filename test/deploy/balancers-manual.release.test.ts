@@ -1,4 +1,4 @@
-// Runs "Load balancer" of docs/operate/load-balancer.md as written, after `init` and `join`: with host names, and TLS on both sides.
+// Runs docs/operate/load-balancer.md as written, after `init` and `join`: with host names, and TLS on both sides.
 import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -92,6 +92,8 @@ t.test('the checks detect deliberate mistakes', async t => {
     ['docs/x.md', '## Port 53'],
   ])
   t.same(missingPages(anchors), ['a.yaml: docs/x.md has no heading #gone'])
+  const title = new Map([...anchors, ['a.yaml', ['see "Port 53"', 'in docs/x.md'].join(' ')]])
+  t.same(missingPages(title), ['a.yaml cites a section of docs/x.md by its title; use its anchor'])
   const readme = new Map([['src/README.md', 'see `a.ts` and `lib/b.ts`']])
   const sources = new Map([['src/lib/b.ts', '']])
   t.same(missingSources(readme, sources), ['src/README.md names a.ts, which is not there'])

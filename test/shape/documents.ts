@@ -64,6 +64,9 @@ export function missingPages(texts: Texts): string[] {
       else if (anchor !== undefined && !anchorsOf(page).has(anchor))
         findings.push(`${path}: ${name} has no heading #${anchor}`)
     }
+    // A quoted title cannot be checked, and so goes stale when its section moves.
+    for (const [, name] of text.matchAll(/" (?:in|of) (docs\/[\w./-]+\.md)\b/g))
+      findings.push(`${path} cites a section of ${name} by its title; use its anchor`)
   }
   return findings
 }

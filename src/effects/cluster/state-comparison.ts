@@ -316,7 +316,7 @@ export class StateComparison {
       { index, hashes, diverged },
       diverged.length > 0
         ? 'states differ at the same index: nodes that differ from the majority stop serving; replace them (docs/operate/cluster.md#a-node-is-lost)'
-        : 'states differ at the same index or are damaged, and no node was stopped: stop the nodes one by one, run ipam check on each, and replace those that fail it; if all do, see docs/operate/upgrade.md',
+        : 'states differ at the same index or are damaged, and no node was stopped: stop the nodes one by one, run ipam check on each, and replace those that fail it; if all do, see docs/operate/recover.md#repair-a-node-with-corrupt-data',
     )
   }
 

@@ -29,7 +29,7 @@ export function startSelfCheck(
     }
     log.error(
       { findings: findings.slice(0, FINDINGS_LOGGED_MAX).map(({ message }) => message) },
-      'the state of this node is damaged, and acknowledged writes may be missing; it goes on serving. See "Is a node damaged?" in docs/operate/upgrade.md',
+      'the state of this node is damaged, and acknowledged writes may be missing; it goes on serving. See docs/operate/recover.md#repair-a-node-with-corrupt-data',
     )
   }
   const checked = check().catch(error => {

@@ -60,7 +60,7 @@ export function checkSameCluster(self: NodeIdentity, peer: NodeIdentity): PeerRe
     if (peer.clusterUuid !== self.clusterUuid)
       return peerRefusal(
         'wrong-cluster',
-        `node ${peer.nodeId} holds data of another cluster (${peer.clusterUuid}) than node ${self.nodeId} (${self.clusterUuid}), though both are labelled ${self.clusterId}; if one of the two was restored or recovered, choose which to keep and stop the other; see docs/operate/recover.md`,
+        `node ${peer.nodeId} holds data of another cluster (${peer.clusterUuid}) than node ${self.nodeId} (${self.clusterUuid}), though both are labelled ${self.clusterId}; if one of the two was restored or recovered, choose which to keep and stop the other; see docs/operate/split-brain.md`,
       )
   // This comes after the cluster checks, because a recovered clone has the same IDs as its original.
   if (peer.nodeId === self.nodeId && peer.dataUuid === self.dataUuid)

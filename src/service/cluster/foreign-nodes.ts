@@ -18,7 +18,7 @@ export function foreignNodeTrouble(foreign: ForeignNode): Attention {
   const { nodeId, raftAddress, clusterUuid, kind, isSibling, hasYielded } = foreign
   const node = `Node ${nodeId} at ${raftAddress}`
   if (hasYielded) {
-    const message = `${node} was restored, recovered or started with an empty data directory, and serves nothing because it found a working cluster. To make it a member, run the commands that it has printed. See "Restored while the cluster is still running" or "The first node has lost its data" in docs/operate/recover.md.`
+    const message = `${node} was restored, recovered or started with an empty data directory, and serves nothing because it found a working cluster. To make it a member, run the commands that it has printed. See docs/operate/split-brain.md.`
     return { code: 'former-member', nodeId, message }
   }
   if (kind === 'stopped' && isSibling) {
@@ -26,7 +26,7 @@ export function foreignNodeTrouble(foreign: ForeignNode): Attention {
     return { code: 'former-member', nodeId, message }
   }
   if (kind === 'stopped') {
-    const message = `${node} has come back, and serves nothing, as the cluster was recovered without it. Stop it, and take it out of the balancer. Keep its data directory: it may have writes that this cluster lacks. If the recovery was a mistake, see ipam cluster resume in docs/operate/recover.md.`
+    const message = `${node} has come back, and serves nothing, as the cluster was recovered without it. Stop it, and take it out of the balancer. Keep its data directory: it may have writes that this cluster lacks. If the recovery was a mistake, see docs/operate/recover.md#undo-a-mistaken-recovery.`
     return { code: 'former-member', nodeId, message }
   }
   const origin = {
@@ -35,7 +35,7 @@ export function foreignNodeTrouble(foreign: ForeignNode): Attention {
     other: 'which knows the secret of this one, as after a restore',
     sibling: 'which was restored or recovered from the same cluster as this one',
   }[isSibling ? 'sibling' : kind]
-  const message = `${node} runs in another cluster (${clusterUuid}), ${origin}. Both can hand out the same addresses. Stop one of the two, and take it out of the balancer; see "Two clusters" in docs/operate/recover.md.`
+  const message = `${node} runs in another cluster (${clusterUuid}), ${origin}. Both can hand out the same addresses. Stop one of the two, and take it out of the balancer; see docs/operate/split-brain.md#resolve-a-split-brain.`
   return { code: 'two-clusters', nodeId, message }
 }
 
@@ -53,7 +53,7 @@ export function copyTrouble(reports: readonly MemberReport[]): Attention[] {
     const ofNode = copies.filter(copy => copy.nodeId === nodeId)
     const member = [...new Set(ofNode.map(copy => copy.memberAddress))].join(' or ')
     const copy = [...new Set(ofNode.map(copy => copy.copyAddress))].join(' and ')
-    const message = `Node ${nodeId} is at ${member}. A second process with its id, at ${copy}, is refused as a copy. Stop it: out of reach of this cluster, copies can hand out the same addresses. See "A copy of a node" in docs/operate/recover.md.`
+    const message = `Node ${nodeId} is at ${member}. A second process with its id, at ${copy}, is refused as a copy. Stop it: out of reach of this cluster, copies can hand out the same addresses. See docs/operate/split-brain.md#cloned-machines-a-copy-of-a-node.`
     return { code: 'copy', nodeId, message }
   })
 }

@@ -275,7 +275,7 @@ function damageTrouble({ nodeId, facts }: MemberReport): Attention[] {
     return [{ code: 'damaged', nodeId, message }]
   }
   if (!facts?.isStateDamaged) return []
-  const message = `The data of node ${nodeId} is damaged: acknowledged writes may be missing, and their addresses be handed out again. Its log has the findings; the cure is under "Is a node damaged?" in docs/operate/upgrade.md.`
+  const message = `The data of node ${nodeId} is damaged: acknowledged writes may be missing, and their addresses be handed out again. Its log has the findings; for the repair, see docs/operate/recover.md#repair-a-node-with-corrupt-data.`
   return [{ code: 'damaged', nodeId, message }]
 }
 
