@@ -57,6 +57,25 @@ t.test('names that cover a whole range do not keep new clients out', async t => 
   t.same(desk.reads.plan.withheldFromPools(1, range), [], 'a Kea pool keeps them too')
 })
 
+for (const [names, isOffered] of [
+  ['pool-20 pool-21 pool-22', true],
+  ['ip-10-1-0-020 ip-10-1-0-021 ip-10-1-0-022', true],
+  ['pool-20 pool-21 printer', false],
+  ['cam-120 cam-121 cam-122', false],
+] as const)
+  t.test(`a small range with the names ${names} is offered: ${isOffered}`, async t => {
+    const desk = await start(t)
+    const rangeId = desk.addRange(1, '10.1.0.20', '10.1.0.22')
+    desk.setScope({ rangeIds: [rangeId] })
+    for (const [at, name] of names.split(' ').entries()) {
+      const data = `10.1.0.${20 + at}`
+      desk.apply({ type: 'record.create', zone: 'lab.example', name, recordType: 'A', data })
+    }
+    const { ip, reason } = await desk.discover(1)
+    if (isOffered) t.match(ip, /^10\.1\.0\.2[0-2]$/)
+    else t.equal(reason, 'all-referenced')
+  })
+
 t.test('a client keeps the address that it has, had or requests', async t => {
   const desk = await start(t)
   desk.refer((await desk.offer(1)) ?? '')
