@@ -126,14 +126,16 @@ t.test('steps do and warn what they would as single commands', async t => {
     const steps: TransactionStep[] = []
     const warnings: unknown[] = []
     for (let n = 0; n < 40; n++) {
+      // The address is given, because a transaction does not choose one that it has freed, whereas a later command does.
+      const newHost = () => allocate(1, { ip: `10.0.200.${n}` }, { hostname: name() })
       const step = pick<TransactionStep>(
         { ...record(name(), 'TXT', `${id(4)}`), ...ttl() },
         { ...record(name(), 'A', `10.9.0.${id(3)}`), ...ttl() },
         record(name(), 'CNAME', 'c'),
         editRecord(id(6), { name: name(), ...ttl() }),
         deleteRecord(id(6)),
-        host(name()),
-        host(name()),
+        newHost() as TransactionStep,
+        newHost() as TransactionStep,
         rename(id(8), name()),
         release(id(8)),
       )
