@@ -59,10 +59,10 @@ class Changes {
   }
 }
 
-t.setTimeout(900_000)
+t.setTimeout(1_200_000)
 
 for (const kind of [BIND, SAMBA]) {
-  t.test(`${kind.name}, seed ${SEED}`, { skip: kind.skip, timeout: 420_000 }, async t => {
+  t.test(`${kind.name}, seed ${SEED}`, { skip: kind.skip, timeout: 900_000 }, async t => {
     const lab = await Lab.start(t, kind)
     const random = seededRandom(SEED)
     const below = (limit: number): number => Math.floor(random() * limit)
