@@ -272,6 +272,10 @@ export class MaintenanceSimulation {
       },
     )
     this.#note(`the answer is: ${refusal ?? 'accepted'}`)
+    // A follower takes the first stall of its disk for a failure, and tells the client to ask another node.
+    const leader = this.#voters.find(({ driver }) => driver.status().role === 'leader')
+    const mustAskLeader = refusal === 'disk-stalled' && leader !== undefined && leader !== node
+    if (mustAskLeader) return this.#send(leader, request)
     this.#events[`${request.action} ${refusal === null ? 'accepted' : 'refused'}`] = 1
     if (refusal !== null && this.#mustSucceed(request))
       this.#findings.push(`a safe request to ${request.action} was answered with ${refusal}`)
