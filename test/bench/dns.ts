@@ -14,6 +14,7 @@ import { freePorts } from '../support/processes.js'
 import { leaderAmong } from '../system/cluster-of-three.js'
 import { until } from '../system/until.js'
 import { fill } from './fill.js'
+import { waitForIndex } from './search-index.js'
 import { whileAllocating } from './paced-allocations.js'
 import { processorSecondsOf } from './processor-time.js'
 import { report } from './profile-report.js'
@@ -45,6 +46,8 @@ try {
     const from = SIZES[n - 1] ?? 0
     const { url } = await leaderAmong(daemons)
     await fill(url, size - from, at => ({ network_id, hostname: `h${from + at}` }))
+    // The search index is built behind the writes, and would take CPU time from the first queries.
+    await Promise.all(daemons.map(daemon => waitForIndex(daemon.url, {})))
     await compare(from, size, network_id)
   }
 } finally {
