@@ -172,6 +172,28 @@ t.test('an export brings aggregates and kept masks to another cluster', async t 
   t.match(await list('ip-addresses/'), { results: [{ address: '172.16.0.5/12' }] })
 })
 
+t.test('the undo of an import restores the mask of a host in a network that it added', async t => {
+  const { url } = (await startImportServer(t)).harness
+  const importHost = async (network: string, fields: object): Promise<void> => {
+    const file = join(t.testdir(), 'plan.json')
+    const entries = [
+      { entry: 'network', vrf: 'default', network },
+      { entry: 'address', vrf: 'default', network, address: '10.1.0.5', ...fields },
+    ]
+    writeFileSync(file, JSON.stringify({ revision: 1, entries }))
+    const { code, err } = await ipam(['import', file, '--existing', 'fill', '--yes', '--server', url])
+    t.equal(code, 0, err)
+  }
+  const addresses = async () => (await fetch(`${url}/api/ipam/ip-addresses/`)).json()
+  await importHost('10.1.0.0/24', {})
+  await importHost('10.1.0.0/28', { custom_fields: { mask_length: 20 } })
+  t.match(await addresses(), { results: [{ address: '10.1.0.5/20' }] })
+  const [latest] = await (await fetch(`${url}/api/v1/imports`)).json()
+  const { code, err } = await ipam(['import', '--undo', latest.id, '--yes', '--server', url])
+  t.equal(code, 0, err)
+  t.match(await addresses(), { results: [{ address: '10.1.0.5/24' }] })
+})
+
 t.test('a cluster at the previous command version still serves these writes', async t => {
   const { send, statusOf } = await start(t, 20)
   const scope_id = (await send('POST', 'dcim/sites/', { name: 'Oslo' })).id

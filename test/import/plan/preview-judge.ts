@@ -75,7 +75,9 @@ export function judgeState({ rows }: Shown, states: States, fail: Fail): void {
   for (const row of rows.filter(({ result }) => result === 'change')) {
     const own = effects.filter(({ from, to }) => from && to && isAbout(row, to))
     const losesGateway = rows.some(other => takesGateway(other, row.value))
-    const lasting = row.changes.filter(({ field }) => !(losesGateway && field === 'gateway'))
+    const lasting = row.changes.filter(
+      change => !(losesGateway && change.field === 'gateway') && !repeatsMask(row, change, states),
+    )
     if (losesGateway && lasting.length === 0) continue
     const shown = own.filter(effect => lasting.every(change => shows(effect, change)))
     if (shown.length === 0)
@@ -136,12 +138,19 @@ function effectsOf({ before, after }: States): Effect[] {
     .filter(({ from, to }) => !isDeepStrictEqual(from, to))
 }
 
-/** An entry that passes to a new network keeps its mask, which the export then spells out. */
+/** Whether the row only spells out the mask that its entry had from its network. */
+function repeatsMask(row: Row, { field, to }: Row['changes'][number], { before }: States): boolean {
+  const hasThatMask = (entry: Fields) =>
+    entry.custom_fields?.mask_length === undefined && String(entry.network).endsWith(`/${to}`)
+  return field === 'mask_length' && before.some(entry => isAbout(row, entry) && hasThatMask(entry))
+}
+
+/** An entry keeps its mask when it passes to a new network and back, and the export may then spell that mask out. */
 function withoutKeptMask(
   entry: Fields | undefined,
   former: Fields | undefined,
 ): Fields | undefined {
-  if (entry === undefined || former === undefined || entry.network === former.network) return entry
+  if (entry === undefined || former === undefined) return entry
   const { custom_fields: { mask_length: mask, ...others } = {}, ...fields } = entry
   const formerMask = former.custom_fields?.mask_length
   const isKept = formerMask === undefined && String(former.network).endsWith(`/${mask}`)

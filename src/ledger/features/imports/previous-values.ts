@@ -49,7 +49,8 @@ export function undoCommandFor(context: CommandContext, command: ImportCommand):
     case 'range.update': {
       const before = space.ranges.get(command.id)?.range
       if (before === undefined) return null
-      const { name, description, tags, customFields } = before
+      const { name, description, tags } = before
+      const customFields = withFormerMask(before.customFields, before.keptMask)
       return backTo({ name, description, tags, customFields }, command)
     }
     case 'subnet.update': {
@@ -190,8 +191,16 @@ function previousAllocation(
     ...naming,
     ...(hasSource && { nameFrom: details?.nameFrom ?? null }),
     ...(keepsAuthor && { ttlZoneId: details?.ttlZoneId ?? null }),
-    ...previousCustomFields(customFields, set.customFields),
+    ...previousCustomFields(withFormerMask(customFields, details?.keptMask), set.customFields),
   }
+}
+
+/**
+ * No command sets a kept mask, so one that the step replaces returns as a mask that a client has set. Otherwise the item
+ * would get the mask of the network that the same import has added around it.
+ */
+function withFormerMask(fields: CustomFields, keptMask: number | undefined): CustomFields {
+  return keptMask === undefined ? fields : { mask_length: keptMask, ...fields }
 }
 
 function previousNetwork(
