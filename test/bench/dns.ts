@@ -14,11 +14,11 @@ import { freePorts } from '../support/processes.js'
 import { leaderAmong } from '../system/cluster-of-three.js'
 import { until } from '../system/until.js'
 import { fill } from './fill.js'
-import { waitForIndex } from './search-index.js'
 import { whileAllocating } from './paced-allocations.js'
 import { processorSecondsOf } from './processor-time.js'
 import { report } from './profile-report.js'
 import { Profiler } from './profiler.js'
+import { waitForIndex } from './search-index.js'
 import { median, print } from './statistics.js'
 
 const SIZES = (process.env.DNS_NAMES ?? '100000,1000000').split(',').map(Number)

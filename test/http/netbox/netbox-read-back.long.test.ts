@@ -181,14 +181,23 @@ t.test('the undo of an import restores the mask of a host in a network that it a
       { entry: 'address', vrf: 'default', network, address: '10.1.0.5', ...fields },
     ]
     writeFileSync(file, JSON.stringify({ revision: 1, entries }))
-    const { code, err } = await ipam(['import', file, '--existing', 'fill', '--yes', '--server', url])
+    const { code, err } = await ipam([
+      'import',
+      file,
+      '--existing',
+      'fill',
+      '--yes',
+      '--server',
+      url,
+    ])
     t.equal(code, 0, err)
   }
   const addresses = async () => (await fetch(`${url}/api/ipam/ip-addresses/`)).json()
   await importHost('10.1.0.0/24', {})
   await importHost('10.1.0.0/28', { custom_fields: { mask_length: 20 } })
   t.match(await addresses(), { results: [{ address: '10.1.0.5/20' }] })
-  const [latest] = await (await fetch(`${url}/api/v1/imports`)).json()
+  const imports = await fetch(`${url}/api/v1/imports`)
+  const [latest] = (await imports.json()) as [{ id: string }]
   const { code, err } = await ipam(['import', '--undo', latest.id, '--yes', '--server', url])
   t.equal(code, 0, err)
   t.match(await addresses(), { results: [{ address: '10.1.0.5/24' }] })
