@@ -26,7 +26,7 @@ export function foreignNodeTrouble(foreign: ForeignNode): Attention {
     return { code: 'former-member', nodeId, message }
   }
   if (kind === 'stopped') {
-    const message = `${node} has come back, and serves nothing, as the cluster was recovered without it. Stop it, and take it out of the balancer. Keep its data directory: it may have writes that this cluster lacks. If the recovery was a mistake, see docs/operate/recover.md#undo-a-mistaken-recovery.`
+    const message = `${node} has come back, and serves nothing, as the cluster was recovered without it. Stop it, and take it out of the balancer. Keep its data directory: it may have writes that this cluster lacks. If the recovery was a mistake, see ipam cluster resume in docs/operate/recover.md#undo-a-mistaken-recovery.`
     return { code: 'former-member', nodeId, message }
   }
   const origin = {
