@@ -1,5 +1,5 @@
 // Checks old values that identify a host: its own DNS name and MACs, and the targets of DNS records.
-import type { Moment } from '../../core/catalogue/site-changes.js'
+import { isAfter, type Moment } from '../../core/catalogue/site-changes.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Refused } from '../../core/decision.js'
 import { macsOfImage } from '../../core/dhcp/host.js'
@@ -121,7 +121,7 @@ function checkHosts(
     return hostname === value || hostname === value.split('.', 1)[0]
   }
   const isLater = (host: Allocation): boolean =>
-    withFormerPlaces(context, host).every(place =>
+    withFormerPlaces(context, host, since).every(place =>
       hasGained(context, ownerOfHost(context, place), since, hasValue),
     )
   if (!hosts.every(isLater)) return null
@@ -130,13 +130,18 @@ function checkHosts(
   return owner === undefined ? null : refuseTaken(kind, value, owner)
 }
 
-/** A move gives a host a new allocation, but it stays the owner of its name and MACs. */
-function withFormerPlaces({ rows }: CommandContext, host: Allocation): Allocation[] {
+/**
+ * A move gives a host a new allocation, but it stays the owner of its name and MACs. An allocation that the host had left
+ * before that moment is omitted, because it does not show what the host had then.
+ */
+function withFormerPlaces({ rows }: CommandContext, host: Allocation, since: Moment): Allocation[] {
   const places = [host]
   for (let id = host.details?.movedFrom?.id; id !== undefined && places.length <= MOVES_MAX;) {
     const former = rows.allocation(id)
-    if (former !== null) places.push(former)
-    id = former?.details?.movedFrom?.id
+    if (former === null) break
+    if (!isAfter({ id: former.revision, timeMs: former.releasedMs ?? 0 }, since)) break
+    places.push(former)
+    id = former.details?.movedFrom?.id
   }
   return places
 }

@@ -208,6 +208,11 @@ t.test('a host name or MAC returns unless all who have it got it later', async t
     [[host('other', '10.1.0.60')], [rename(2, 'old')], `old.${ZONE}: old (10.1.0.60)`],
     [[twin], [editHost(2, { description: 'second' })], 'ok'],
     [[twin], [moveHost(2, { ip: '10.2.0.60' })], 'ok'],
+    [
+      [host('new', '10.1.0.60'), moveHost(2, { ip: '10.1.0.61' })],
+      [rename(3, 'old')],
+      `old.${ZONE}: old (10.1.0.61)`,
+    ],
     [[editZone(ZONE, { networks: [] })], [twin], 'ok'],
     [[setScope(1, [])], [host('new', '10.1.0.60', { mac: MAC })], `${MAC}: new (10.1.0.60)`],
     [[], [host('new', '10.1.0.60', { mac: MAC })], 'ok'],
