@@ -127,6 +127,32 @@ const directedReferencedBlocks: readonly Command[] = [
   block('links', 31),
 ]
 
+const withMac = (ip: string, digit: number): Command => ({
+  ...allocate(1, { ip }),
+  facts: { mac: `02:00:00:00:00:0${digit}` },
+})
+
+/** Released hosts are restored in a network that DHCP serves, while other hosts have their MACs. */
+const directedMacs: readonly Command[] = [
+  network('10.0.0.0/28'),
+  setScope(1, []),
+  // Host 2 gets the MAC of host 1 later.
+  withMac('10.0.0.1', 1),
+  release(1),
+  withMac('10.0.0.2', 1),
+  restore(1),
+  // Host 3 shares it with host 2, which then moves and becomes host 4.
+  withMac('10.0.0.3', 1),
+  release(3),
+  moveHost(2, { networkId: 1, ip: '10.0.0.4' }),
+  restore(3),
+  // Host 4 gets the MAC of host 5 later, and its earlier move does not matter.
+  withMac('10.0.0.5', 2),
+  release(5),
+  { type: 'allocation.update', id: 4, ifRevision: null, set: { mac: '02:00:00:00:00:02' } },
+  restore(5),
+]
+
 /** A host's site follows its first move, and stays on the other two. */
 const directedSites: readonly Command[] = [
   network('10.0.0.0/29', { tags: ['site=A'] }),
@@ -229,6 +255,7 @@ export const directed: readonly (readonly Command[])[] = [
   directedRangeAndVlan,
   directedReferences,
   directedReferencedBlocks,
+  directedMacs,
   directedSites,
   directedPairs,
   ...directedKept,

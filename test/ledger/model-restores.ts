@@ -8,6 +8,7 @@ import {
 } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { noDetails } from './model-details.js'
+import type { FormerMacs } from './model-former-macs.js'
 import { aboutRange, takenAt } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { giveWay, isKept, isNobodys, keptIn } from './model-kept.js'
@@ -26,7 +27,11 @@ import {
 import { endedSince } from './model-strategies.js'
 
 /** Restores the allocation and returns it. `claims.now` has the revision and time of the command being applied. */
-export function restored(claims: ModelClaims, command: Command<'allocation.restore'>): Allocation {
+export function restored(
+  claims: ModelClaims,
+  formerMacs: FormerMacs,
+  command: Command<'allocation.restore'>,
+): Allocation {
   const { now, space } = claims
   const { id, ifRevision, ttlMs } = command
   const found = space.allocation(id) ?? refuse({ code: 'allocation-not-found', id })
@@ -37,6 +42,7 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
     refuse({ code: 'revision-mismatch', expected: ifRevision, actual: found.revision })
   }
   if (isLive(found)) return found
+  formerMacs.check(found)
   const newEnd = ttlMs == null ? null : now.timeMs + ttlMs
   // A DHCP lease that is not held has no client any more.
   const isGivenUp = found.details?.dhcp && !isHeld(found)

@@ -8,6 +8,7 @@ import { ModelConversions } from './model-conversions.js'
 import { ModelCountries } from './model-countries.js'
 import { ModelDeletions } from './model-deletions.js'
 import { expire } from './model-expiry.js'
+import { FormerMacs } from './model-former-macs.js'
 import { ModelGrantCuts } from './model-grant-cuts.js'
 import { ModelGrants } from './model-grants.js'
 import { ModelHosts } from './model-hosts.js'
@@ -47,6 +48,7 @@ export class Model {
     isMember: false,
   }
   private readonly claims = new ModelClaims(this.now)
+  private readonly formerMacs = new FormerMacs(this.claims.space)
   readonly pools = new ModelPools(this.claims, this.now)
   readonly numbers = new ModelNumbers(this.claims.space, this.now)
   private readonly subnets = new ModelSubnets(this.claims, this.numbers, this.now)
@@ -124,6 +126,7 @@ export class Model {
         return this.refused({ code: 'idempotency-key-reused' })
       return { ...record.outcome, revision: this.now.revision }
     }
+    this.formerMacs.noteBefore(this.now)
     this.claims.warnings = []
     this.space.runningRevision = this.now.revision
     const decided = told ?? this.outcome(() => this.decide(command))
@@ -187,7 +190,7 @@ export class Model {
       case 'allocation.release':
         return { type: 'allocation', allocation: claims.release(command) }
       case 'allocation.restore':
-        return { type: 'allocation', allocation: restored(claims, command) }
+        return { type: 'allocation', allocation: restored(claims, this.formerMacs, command) }
       case 'allocation.move':
         return { type: 'allocation', allocation: moved(claims, command) }
       case 'allocation.update':
