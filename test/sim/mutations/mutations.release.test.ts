@@ -31,8 +31,9 @@ function simulate(mutation: string, args: readonly string[]) {
   return { found, seed, stderr }
 }
 
-// The time limit is for each bug, as all together can take longer on a busy machine.
-t.beforeEach(() => t.setTimeout(BUG_MS_MAX))
+// Each search has its own time limit, because all of them together can exceed the file's limit on a busy machine.
+// Renewing the file's limit would not help: when the file ends, tap compares its whole duration with that limit.
+t.setTimeout(0)
 
 for (const { name, caughtBy, foundAt, foundIn = 'main' } of mutations) {
   t.test(`${name} is caught by ${caughtBy}`, async t => {
@@ -40,7 +41,7 @@ for (const { name, caughtBy, foundAt, foundIn = 'main' } of mutations) {
     t.ok(failed.length > 0, 'an assertion fails', { thrown, stderr })
   })
 
-  t.test(`${name} is found by the simulator`, async t => {
+  t.test(`${name} is found by the simulator`, { timeout: BUG_MS_MAX }, async t => {
     const search = ['--from', `${foundAt}`, '--seeds', `${SEEDS_MAX}`, '--scenario', foundIn]
     const { found, seed, stderr } = simulate(name, search)
     t.comment(`seed ${seed}: ${found}`)

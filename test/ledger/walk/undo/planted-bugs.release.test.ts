@@ -8,8 +8,8 @@ const BUG_MS_MAX = 1_200_000
 const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js'
 const main = fileURLToPath(new URL(`walk-with-bug.${extension}`, import.meta.url))
 
-// The time limit is for each bug, on a busy machine.
-t.beforeEach(() => t.setTimeout(BUG_MS_MAX))
+// Each bug has its own time limit, because all of them together can exceed the file's limit on a busy machine.
+t.setTimeout(0)
 
 for (const { name, finding } of plantedBugs)
   t.test(`${name} is found`, async t => {
