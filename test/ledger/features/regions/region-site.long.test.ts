@@ -61,7 +61,8 @@ function lowestFree({ rows }: World): bigint | undefined {
   for (let id = 1; ; id += 1) {
     const one = rows.reservation(id)
     if (one === null) break
-    reserved.push(one)
+    // A network that is created in a reservation converts it.
+    if (one.status === 'active') reserved.push(one)
   }
   const taken = [...[...smallNetworks, ...reserved].map(networkRange), ...rows.allocations()]
   return SITES.find(
