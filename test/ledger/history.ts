@@ -16,7 +16,7 @@ const STARTING_POOLS: readonly Command[] = [
 ]
 
 /** The scopes lie at and inside the starting networks, so that reshaping moves networks in and out of them. */
-const MEMBER: readonly Command[] = [
+export const MEMBER: readonly Command[] = [
   {
     type: 'user.create',
     username: 'mia',

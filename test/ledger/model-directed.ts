@@ -3,6 +3,9 @@ import type { Command } from '../../src/ledger/index.js'
 import { deleteSite, deleteWithContents, forced, undoDeletion } from './deletion-commands.js'
 import { lease, setScope } from './dhcp-scopes.js'
 import { dualStack } from './dual-stack-commands.js'
+import { grant } from './granted.js'
+import { MEMBER } from './history.js'
+import { MEMBER_ID } from './model-grants.js'
 import { directedKept } from './model-kept-requests.js'
 import { cancel, reserve, updateSubnet } from './office.js'
 import { range } from './range-commands.js'
@@ -153,6 +156,18 @@ const directedMacs: readonly Command[] = [
   restore(5),
 ]
 
+/** The member's grant stays as it is when a child fills the freed half, and then keeps the next region out of its space. */
+const directedGrants: readonly Command[] = [
+  network('10.0.0.0/26'),
+  ...MEMBER,
+  network('10.0.0.32/27'),
+  resize(1, '10.0.0.0/27'),
+  ...[1, 2].map(id => deleteNetwork(id)),
+  grant(MEMBER_ID, 'view', '10.0.0.128/28'),
+  { type: 'country.create', code: 'ZZ', name: 'Zed', continent: 'Far', xFirst: 0, xLast: 0 },
+  region('ZZ'),
+]
+
 /** A host's site follows its first move, and stays on the other two. */
 const directedSites: readonly Command[] = [
   network('10.0.0.0/29', { tags: ['site=A'] }),
@@ -256,6 +271,7 @@ export const directed: readonly (readonly Command[])[] = [
   directedReferences,
   directedReferencedBlocks,
   directedMacs,
+  directedGrants,
   directedSites,
   directedPairs,
   ...directedKept,

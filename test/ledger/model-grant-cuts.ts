@@ -1,6 +1,7 @@
 // What becomes of the member's grants when networks change, and which free space they set aside. Part of the slow
 // reference model: it decides address by address.
 import {
+  type AddressRange,
   addressBits,
   type Cidr,
   type Command,
@@ -89,19 +90,27 @@ export class ModelGrantCuts {
   }
 }
 
+/** The scopes of other users' grants that are smaller than the network. */
+export function setAsideWithin(
+  { space, now }: ModelClaims,
+  network: Pick<Network, 'vrfId' | 'family' | 'prefixLength'>,
+): AddressRange[] {
+  return space.grants
+    .filter(({ scope, userId }) => scope.id === network.vrfId && userId !== now.userId)
+    .map(cidrOf)
+    .filter(one => one.family === network.family && one.prefixLength > network.prefixLength)
+    .map(networkRange)
+}
+
 /** Chooses again without a grant's addresses whenever the block meets a grant inside the network. */
 export function outsideGrants(
-  { space, now }: ModelClaims,
+  claims: ModelClaims,
   network: Network,
   prefixLength: number,
   free: readonly bigint[],
   choose: (free: readonly bigint[]) => bigint | null,
 ): bigint | null {
-  const inside = space.grants
-    .filter(({ scope, userId }) => scope.id === network.vrfId && userId !== now.userId)
-    .map(cidrOf)
-    .filter(one => one.family === network.family && one.prefixLength > network.prefixLength)
-    .map(networkRange)
+  const inside = setAsideWithin(claims, network)
   for (let rest = free; ;) {
     const first = choose(rest)
     if (first === null && rest === free) return null

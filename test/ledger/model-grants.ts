@@ -12,7 +12,15 @@ import {
   type Warning,
 } from '../../src/ledger/index.js'
 import { type Now, refuse } from './model-refused.js'
-import { isHeld, isLive, type ModelSpace, rangeOf } from './model-space.js'
+import {
+  contains,
+  isHeld,
+  isInside,
+  isLive,
+  type ModelSpace,
+  rangeOf,
+  single,
+} from './model-space.js'
 import type { ModelUsers } from './model-users.js'
 import { endsOf, isWithin } from './walk/scope-judge.js'
 
@@ -52,11 +60,22 @@ export class ModelGrants {
       left.some(one => one.vrfId === scope.id && formatCidr(one) === scope.cidr),
     ).length
     const shrinks = left.some(({ prefixLength }) => prefixLength < target.prefixLength)
-    if (count === 0 || shrinks) return []
+    // A grant shrinks with its network, unless child networks fill all the space that the network gives up.
+    if (count === 0 || (shrinks && !left.every(one => this.isFilled(one, target)))) return []
     const member = this.users.users.find(({ id }) => id === MEMBER_ID)
     const maySee = this.users.isAdmin(this.now.userId) || this.now.userId === MEMBER_ID
     const facts = { cidr: formatCidr(target), count, names: (maySee && member?.username) || '' }
-    return [{ code: 'grants-stay-behind', ...facts }]
+    return [{ code: shrinks ? 'grants-stay-wider' : 'grants-stay-behind', ...facts }]
+  }
+
+  /** Whether every address of the former network stays in the shrunken network or in a child. */
+  private isFilled(former: Network, shrunken: Network): boolean {
+    const children = this.space.networks.filter(one => isInside(one, former))
+    const inner = [shrunken, ...children].map(rangeOf)
+    const { first, last } = rangeOf(former)
+    for (let address = first; address <= last; address += 1n)
+      if (!inner.some(one => contains(one, single(address)))) return false
+    return true
   }
 
   /** Refuses a command or step of the member that no grant allows. */

@@ -120,6 +120,16 @@ export const directedKept: readonly (readonly Command[])[] = [
     { type: 'range.update', id: 8, ifRevision: null, set: { last: '10.0.0.46' } },
     subnet('10.0.0.48/28', { gateway: '10.0.0.49' }),
   ],
+  // A range ends those that fill most of it, and a move ends one whose address is kept in the new VRF too.
+  [
+    vrf('red'),
+    network('10.0.0.0/28'),
+    ...keepAll(1, 2, 3, 4, 9),
+    range(1, '10.0.0.2', '10.0.0.5'),
+    network('10.0.0.0/24', { vrf: 'red' }),
+    ...keepAll(2, 9),
+    move(1, 'red'),
+  ],
   // They lose their place, or go along, when networks change.
   [
     vrf('red'),

@@ -16,6 +16,7 @@ import { checkUnused, type ModelClaims } from './model-claims.js'
 import type { ModelCountries } from './model-countries.js'
 import { noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
+import { setAsideWithin } from './model-grant-cuts.js'
 import { passHolds } from './model-holds.js'
 import { hostsIn, type ModelHosts } from './model-hosts.js'
 import { giveWay, keptIn, reservedFirmly } from './model-kept.js'
@@ -111,7 +112,7 @@ export class ModelRegions {
     return { type: 'region-retired', hosts: hosts.length }
   }
 
-  /** The country's lowest /24 with no network, allocation, reservation, range or gateway in it. */
+  /** The country's lowest /24 with no network, allocation, reservation, range, gateway or other user's grant in it. */
   private next(codeOrName: string): string {
     const { code, xFirst, xLast } = this.parts.countries.named(codeOrName)
     const x = ({ first }: Network) => Number((first >> 16n) & 255n)
@@ -122,7 +123,7 @@ export class ModelRegions {
     for (let at = xFirst * 256; at < (xLast + 1) * 256; at += 1) {
       const cidr = `10.${at >> 8}.${at & 255}.0`
       const first = parseAddress(cidr)?.value ?? 0n
-      if (!this.isFree(first)) continue
+      if (!this.isFree(first) || this.isSetAside(first)) continue
       const addresses = Array.from({ length: 256 }, (_, offset) => first + BigInt(offset))
       if (unusedAmong(space, where, addresses).length === 256) return `${cidr}/24`
       passed.push(...addresses)
@@ -134,6 +135,14 @@ export class ModelRegions {
       regions,
       ...skippedAmong(space, where, passed),
     })
+  }
+
+  /** The tests' grants are too small to cover a whole country, which would be an exception. */
+  private isSetAside(first: bigint): boolean {
+    const range = { first, last: first + 255n }
+    const [parent] = this.claims.space.around(DEFAULT_VRF_ID, 4, range, 24)
+    const around = parent ?? { vrfId: DEFAULT_VRF_ID, family: 4, prefixLength: 0 }
+    return setAsideWithin(this.claims, around).some(scope => touches(scope, range))
   }
 
   private isFree(first: bigint): boolean {
