@@ -19,6 +19,8 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
     528791609,
     // A zone follows a network that its source enlarges, which the judge of sources did not expect.
     163716656,
+    // The clock was set back before an import ran, so the judge of endings did not know that it had created a host.
+    36533447,
   ],
   model: [
     // The model put a move's warning about its new address after the one about its old address.

@@ -106,9 +106,18 @@ const EXCEPTIONS: Readonly<Record<string, Justification>> = {
   "a source's pruning": ({ before, running }) =>
     running?.source != null && before.source_id === running.source.id,
   // The caller names the change, and nothing has happened to the object since. The steps of other undos name their objects.
-  'undoing a creation': ({ before, running }) =>
-    running?.state === 'undoing' &&
-    Date.parse(String(before.allocated_at ?? before.created_at)) >= running.createdMs,
+  'undoing a creation': ({ id, before, running, rows }) => {
+    if (running?.state !== 'undoing') return false
+    if (Date.parse(String(before.allocated_at ?? before.created_at)) >= running.createdMs)
+      return true
+    // The clock may have been set back between the import's upload and its run, so the history is asked too.
+    const revision = Number(before.revision)
+    const isCreation = ({ entityId, before: earlier, after }: Change): boolean =>
+      entityId === id && earlier === null && after?.ip === before.ip
+    return (
+      rows.actions.of(revision)?.uid === running.uid && rows.changesOf(revision).some(isCreation)
+    )
+  },
   // It only keeps automatic choice away from an address that a scan has seen or that a file mentions. Nobody holds it.
   "a reservation of nobody's": ({ before }) => before.kept === true || before.discovered === true,
   // Such a reservation describes the network itself, such as the addresses that a cloud keeps in each subnet.
