@@ -21,6 +21,8 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
     163716656,
     // The clock was set back before an import ran, so the judge of endings did not know that it had created a host.
     36533447,
+    // The judge of scopes took a parent's new revision for an edit, when an import's undo returned an address to it.
+    539472697,
   ],
   model: [
     // The model put a move's warning about its new address after the one about its old address.

@@ -82,7 +82,10 @@ export class ScopeJudge {
           const creator = source === null ? (author ?? origin.userId) : this.#creators.get(source)
           this.#creators.set(`${entity} ${entityId}`, creator)
         }
-        const isSideEffect = dropsClientsName(change) || keepsInheritedLabel(change, changes)
+        const isSideEffect =
+          dropsClientsName(change) ||
+          keepsInheritedLabel(change, changes) ||
+          onlyTakesBackContents(change, changes)
         if (caller !== null && !PERSONAL.test(entity) && !isSideEffect) this.#judge(caller, change)
         if (action === 'network.deleted') this.#networks.delete(entityId)
         else if (entity === 'network' && after !== null)
@@ -236,6 +239,21 @@ function keepsInheritedLabel(change: Change, changes: readonly Change[]): boolea
   const { updated_at, revision } = after
   const expected = { ...before, tags: [...tagsOf(before), ...added], updated_at, revision }
   return added.length > 0 && added.every(isInherited) && isDeepStrictEqual(after, expected)
+}
+
+/**
+ * The undo of an import returns what its network had adopted, whoever created the parent. The parent then gets a new
+ * revision, but none of its fields changes. Each address that moves is judged by itself.
+ */
+function onlyTakesBackContents(change: Change, changes: readonly Change[]): boolean {
+  const { action, before, after, origin } = change
+  if (action !== 'network.updated' || after === null) return false
+  const isImportUndo = origin.userAgent?.startsWith('undo of import ') === true
+  const deletesNetwork = changes.some(one => one.action === 'network.deleted')
+  const { updated_at, revision } = after
+  return (
+    isImportUndo && deletesNetwork && isDeepStrictEqual(after, { ...before, updated_at, revision })
+  )
 }
 
 /** A scope answers the clients of the places that it names. A new network has its scope from a split. */
