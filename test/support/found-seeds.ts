@@ -23,6 +23,8 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
     36533447,
     // The judge of scopes took a parent's new revision for an edit, when an import's undo returned an address to it.
     539472697,
+    // The judge of scopes wanted a grant for the parent to which the holds of a deleted network pass.
+    174707055,
   ],
   model: [
     // The model put a move's warning about its new address after the one about its old address.

@@ -86,7 +86,8 @@ export class ScopeJudge {
           dropsClientsName(change) ||
           keepsInheritedLabel(change, changes) ||
           onlyTakesBackContents(change, changes)
-        if (caller !== null && !PERSONAL.test(entity) && !isSideEffect) this.#judge(caller, change)
+        if (caller !== null && !PERSONAL.test(entity) && !isSideEffect)
+          this.#judge(caller, change, changes)
         if (action === 'network.deleted') this.#networks.delete(entityId)
         else if (entity === 'network' && after !== null)
           this.#networks.set(entityId, spotOfNetwork(after))
@@ -139,7 +140,7 @@ export class ScopeJudge {
     return { id: user.id, isManager, terms, narrowing: narrowing ?? null }
   }
 
-  #judge(caller: Caller, change: Change): void {
+  #judge(caller: Caller, change: Change, changes: readonly Change[]): void {
     const { id, narrowing } = caller
     const { action, entity, entityId, before, after } = change
     // The event only summarizes the changes before it, each of which is judged.
@@ -160,7 +161,8 @@ export class ScopeJudge {
     // A split's parts are their source's. What was discovered or kept is anybody's.
     const isNobodys = after?.discovered || after?.kept || endsWithNetwork
     const isOwn = creator === id || hasNoCreator || isNobodys
-    const spots = [before, after].flatMap(image => (image ? this.#spotOf(change, image) : []))
+    const images = passesHoldOn(change, changes) ? [before] : [before, after]
+    const spots = images.flatMap(image => (image ? this.#spotOf(change, image) : []))
     for (const spot of [...spots, ...placesNewlyShared(change)]) {
       if (!termsAt(caller, level, spot).some(({ ownOnly }) => isOwn || !ownOnly))
         throw new Error(
@@ -254,6 +256,16 @@ function onlyTakesBackContents(change: Change, changes: readonly Change[]): bool
   return (
     isImportUndo && deletesNetwork && isDeepStrictEqual(after, { ...before, updated_at, revision })
   )
+}
+
+/** The holds of a deleted network pass to its parent, which needs no grant: they only keep the addresses from reuse. */
+function passesHoldOn({ action, before, after }: Change, changes: readonly Change[]): boolean {
+  if (action !== 'allocation.moved' || after === null || after.status === 'allocated') return false
+  const { network_id, revision } = after
+  const leavesDeleted = changes.some(
+    one => one.action === 'network.deleted' && one.entityId === before?.network_id,
+  )
+  return leavesDeleted && isDeepStrictEqual(after, { ...before, network_id, revision })
 }
 
 /** A scope answers the clients of the places that it names. A new network has its scope from a split. */
