@@ -421,12 +421,12 @@ export class ModelClaims {
         ? found.details
         : { ...(found.details ?? noDetails(null)), releaseReason }
     const claim = { ...found, details }
-    if (command.force && details?.dhcp) {
-      this.warnOfScopes(claim)
-      return this.put({ ...this.end(claim, 'released'), heldUntilMs: null })
-    }
     const isGone = command.force && details?.promises
     const ended = this.end(isGone ? promising(this.now, claim, []) : claim, 'released')
+    if (command.force && details?.dhcp) {
+      this.warnOfScopes(claim)
+      return this.put({ ...ended, heldUntilMs: null })
+    }
     const [promise] = promised(this.now, ended)
     if (promise) this.warnings.push(warningOf('held-for-client', textOf(ended), promise))
     this.warnOfScopes(claim)

@@ -31,6 +31,8 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
     332557908,
     // The model did not record who had renamed somebody else's host.
     903490356,
+    // The forced release of a lease kept, in the model, its promises to the device's other MACs.
+    778184512,
   ],
   simulator: [
     // The model made the user who first set a network's gateway the creator of its subnet.
