@@ -173,7 +173,8 @@ t.test('an export brings aggregates and kept masks to another cluster', async t 
 })
 
 t.test('the undo of an import restores the mask of a host in a network that it added', async t => {
-  const { url } = (await startImportServer(t)).harness
+  const { harness, gateway } = await startImportServer(t)
+  const { url } = harness
   const importHost = async (network: string, fields: object): Promise<void> => {
     const file = join(t.testdir(), 'plan.json')
     const entries = [
@@ -194,6 +195,8 @@ t.test('the undo of an import restores the mask of a host in a network that it a
   }
   const addresses = async () => (await fetch(`${url}/api/ipam/ip-addresses/`)).json()
   await importHost('10.1.0.0/24', {})
+  // The list of imports is sorted by time, and the test's clock does not advance by itself.
+  gateway.timeMs += 1_000
   await importHost('10.1.0.0/28', { custom_fields: { mask_length: 20 } })
   t.match(await addresses(), { results: [{ address: '10.1.0.5/20' }] })
   const imports = await fetch(`${url}/api/v1/imports`)
