@@ -58,7 +58,8 @@ export class Outbound {
   ): Promise<Answer> {
     // Destroying a request does not close a connection that is still waiting for its tunnel, but this signal does.
     const connection = new AbortController()
-    const agent = await openAgent(new URL(this.#config.proxy as string), url, connection.signal)
+    const { openAgent } = await import('./proxy-agent.js')
+    const agent = openAgent(new URL(this.#config.proxy as string), url, connection.signal)
     let proxyStatus: number | null = null
     // Plain HTTP needs no tunnel, so its event has no status.
     agent.once('proxyConnect', ({ statusCode = 200 }: Partial<Head>) => {
@@ -79,24 +80,6 @@ export class Outbound {
       connection.abort()
     }
   }
-}
-
-/** Proxies usually allow tunnels only to the port of HTTPS, so plain HTTP is handed to the proxy to forward. */
-async function openAgent(proxy: URL, target: URL, signal: AbortSignal): Promise<Agent> {
-  // The libraries get the URL without its credentials, because they print it if the variable DEBUG is set.
-  const options = { signal, headers: credentialHeaders(proxy) }
-  if (target.protocol === 'http:') {
-    const { HttpProxyAgent } = await import('http-proxy-agent')
-    return new HttpProxyAgent(proxy.origin, options)
-  }
-  const { HttpsProxyAgent } = await import('https-proxy-agent')
-  return new HttpsProxyAgent(proxy.origin, options)
-}
-
-function credentialHeaders({ username, password }: URL): Record<string, string> {
-  if (username === '' && password === '') return {}
-  const credentials = Buffer.from(decodeURIComponent(`${username}:${password}`))
-  return { 'Proxy-Authorization': `Basic ${credentials.toString('base64')}` }
 }
 
 /** @param proxyStatus null if the proxy has not answered */

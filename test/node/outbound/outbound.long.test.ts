@@ -1,8 +1,11 @@
 // Webhooks, workload keys and single sign-on through a proxy on loopback.
 import dns from 'node:dns'
+import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
-import { createServer as createTlsServer } from 'node:https'
+import { createServer as createTlsServer, get } from 'node:https'
+import { type AddressInfo, createServer as createTcpServer } from 'node:net'
 import { text } from 'node:stream/consumers'
+import { Worker } from 'node:worker_threads'
 import type { Test } from 'tap'
 import { messagesOf } from '../../../src/auth/providers/person.js'
 import { loadConfig } from '../../../src/config/index.js'
@@ -167,4 +170,36 @@ t.test('HTTPS_PROXY is not used, but is mentioned when a connection fails', asyn
     t.match(failure, /HTTPS_PROXY is set.*outbound\.proxy/)
   for (const failure of await clients(t, {}).failures(url)) t.notMatch(failure, /proxy/i)
   t.equal(proxy.requests.length, 0)
+})
+
+t.test('a tunnel works if the destination answers while this process is stalled', async t => {
+  const workerData = { cert, key }
+  const worker = new Worker(new URL('threaded-proxy.js', import.meta.url), { workerData })
+  t.teardown(() => worker.terminate())
+  const [port] = await once(worker, 'message')
+  const proxy = `http://127.0.0.1:${port}`
+  const outbound = new Outbound({ proxy, exemptions: [], proxyVariable: null })
+  const url = new URL('https://127.0.0.1/')
+  const stall = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300)
+  const { statusCode } = await outbound.throughProxy(url, neverAborted, async agent => {
+    // The microtask runs right after the TLS handshake has begun.
+    agent.once('proxyConnect', () => queueMicrotask(stall))
+    const request = get(url, { agent, ca }).on('error', () => {})
+    const [response] = await once(request, 'response')
+    request.destroy()
+    return response
+  })
+  t.equal(statusCode, 200)
+})
+
+t.test('an abort during the TLS handshake closes the tunnel', async t => {
+  const proxy = await startProxy(t)
+  const abort = new AbortController()
+  const silent = createTcpServer(socket => socket.once('data', () => abort.abort()))
+  await once(silent.listen(0, '127.0.0.1'), 'listening')
+  t.teardown(() => void silent.close())
+  const { port } = silent.address() as AddressInfo
+  const { post } = clients(t, { IPAM_OUTBOUND_PROXY: proxy.url })
+  await t.rejects(post(`https://127.0.0.1:${port}/`, abort.signal), { name: 'AbortError' })
+  await t.resolves(proxy.closed())
 })
