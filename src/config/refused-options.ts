@@ -10,11 +10,14 @@ export type RefusedOption = {
 }
 
 /** No release looks at a variable that it does not know, so an unknown option counts only in the file. @throws ConfigError */
-export function optionsRefusedByPreviousRelease(sources: ConfigSources): RefusedOption[] {
+export function optionsRefusedByPreviousRelease(
+  sources: ConfigSources,
+  options: readonly OptionSpec[] = optionTable,
+): RefusedOption[] {
   const inFile = loadGivenOptions({ ...sources, environment: {} })
   const given = loadGivenOptions(sources)
   const file = sources.file ?? ''
-  return optionTable.flatMap(({ key, isNew, previousObjection }: OptionSpec): RefusedOption[] => {
+  return options.flatMap(({ key, isNew, previousObjection }): RefusedOption[] => {
     if (isNew)
       return key in inFile ? [{ key, source: file, reason: 'it does not know this option' }] : []
     const value = given[key as OptionKey]

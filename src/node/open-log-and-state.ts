@@ -4,7 +4,7 @@ import type { Config } from '../config/index.js'
 import type { BootstrapMember, Channel, Membership } from '../raft/index.js'
 import { Store, type StoreDependencies } from '../store/index.js'
 import type { CleanupStack } from './cleanup-stack.js'
-import { assertUpgradeWindow } from './cluster/upgrade-window.js'
+import { admitToUpgradeWindow } from './cluster/upgrade-window.js'
 import { assertKnownVersion } from './cluster/versions.js'
 import type { ToRaftHost } from './raft-thread/raft-host.js'
 import { openRemoteDirectory, type RemoteDirectory } from './raft-thread/remote-directory.js'
@@ -30,7 +30,7 @@ export async function openLog(
 ): Promise<NodeLog> {
   const directory = await openRemoteDirectory(channel, config.dataDirectory, config.nodeId)
   closing.add('data directory', () => directory.close())
-  assertUpgradeWindow(config, directory.identity)
+  await admitToUpgradeWindow(config, directory)
   await removeLeftovers(config.dataDirectory)
   const host = channel.remote<ToRaftHost>()
   const { isEmpty } = await host.call('openLog')

@@ -1,4 +1,5 @@
 // The data and the command lines of dry-run.long.test.ts. IMPORT stands for the id of an applied import.
+import { PREVIOUS_RELEASE } from '../../src/lib/index.js'
 
 export const SHEET =
   'Subnet,IP Address,Hostname,Notes\n10.7.1.0/24,10.7.1.1,db-1,Console at 10.7.1.2\n'
@@ -40,7 +41,7 @@ export const COMMANDS: { readonly [command: string]: readonly string[] } = {
   'dhcp disable': ['net-1'],
   'dhcp off': ['net-1'],
   'dhcp set': ['net-1 --range 10.1.0.200-220', '--all --lease-time 2h'],
-  downgrade: ['--data-dir DIR/held --to 1.6.0'],
+  downgrade: [`--data-dir DIR/held --to ${PREVIOUS_RELEASE.version}`],
   vacuum: ['--data-dir DIR/held'],
   release: ['10.1.0.5', '10.1.0.5 db-1'],
   'grant delete': ['grant-1'],

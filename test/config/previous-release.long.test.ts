@@ -66,10 +66,14 @@ t.test(`the options say what ${version} refuses`, { skip }, async t => {
   )
 })
 
-t.test('an unknown option counts in the file, but not as a variable', async t => {
+t.test('a new option counts in the file, but not as a variable', async t => {
   const folder = t.testdir({ 'new.yaml': 'upgrade: {hold: true, all_stopped: false}\n' })
+  const table = options.map(
+    (option): OptionSpec =>
+      option.key === 'upgrade.all_stopped' ? { ...option, isNew: true } : option,
+  )
   const refused = (file: string | null, environment = {}): string[] =>
-    optionsRefusedByPreviousRelease({ file, environment, flags: {} }).map(({ key }) => key)
+    optionsRefusedByPreviousRelease({ file, environment, flags: {} }, table).map(({ key }) => key)
   t.strictSame(refused(join(folder, 'new.yaml')), ['upgrade.all_stopped'])
   t.strictSame(refused(null, { IPAM_UPGRADE_ALL_STOPPED: 'true' }), [])
 })

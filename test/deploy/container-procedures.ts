@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import type { Test } from 'tap'
 import { PREVIOUS_RELEASE } from '../../src/lib/index.js'
+import { HAS_UNRELEASED_VERSION } from '../support/releases.js'
 import { bashBlocks } from '../system/doc-code-blocks.js'
 import { until } from '../system/until.js'
 import { cannotRunContainers } from './container.js'
@@ -146,6 +147,7 @@ async function addData(t: Test, operator: Operator): Promise<void> {
 
 async function upgrade(operator: Operator): Promise<void> {
   await operator.follow('true && ')
+  if (!HAS_UNRELEASED_VERSION) return
   await operator.waitForStatus(status => status.includes('held by nodes 1, 2, 3'))
 }
 

@@ -3,7 +3,9 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
+import { COMMAND_VERSION } from '../../src/ledger/index.js'
 import { PREVIOUS_RELEASE } from '../../src/lib/index.js'
+import { HAS_UNRELEASED_VERSION } from '../support/releases.js'
 import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 import { ComposeNodes, FIRST_SECRET, type NodeSetup, type Variables } from './compose-nodes.js'
@@ -65,12 +67,8 @@ function waitForStatus(nodes: ComposeNodes, expected: RegExp): Promise<string> {
 
 async function assertUnreadable(t: Test, nodes: ComposeNodes, when: string): Promise<void> {
   const packets = await nodes.lab.capture(() => allocateEverywhere(nodes))
+  t.ok(packets.length > 1_000, `packets were captured ${when}`)
   t.equal(ANYTHING_READABLE.exec(packets)?.[0], undefined, `nothing is readable ${when}`)
-}
-
-async function assertReadable(t: Test, nodes: ComposeNodes, when: string): Promise<void> {
-  const packets = await nodes.lab.capture(() => allocateEverywhere(nodes))
-  t.ok(packets.includes(HOST_NAME), `the capture shows host names ${when}`)
 }
 
 t.test('a new cluster, a snapshot and a rotation reveal nothing', { skip, timeout }, async t => {
@@ -108,34 +106,20 @@ t.test('a new cluster, a snapshot and a rotation reveal nothing', { skip, timeou
 t.test('a rolling upgrade, its rollback, and the final upgrade', { skip, timeout }, async t => {
   const nodes = await ComposeNodes.open(t)
   await createCluster(nodes, OLD)
-  await assertReadable(t, nodes, 'with the previous release')
   await restartEach(nodes, HELD)
   await assertUnreadable(t, nodes, 'under the upgrade hold')
 
   const downgrade = `downgrade --to ${PREVIOUS_RELEASE.version} --yes`
   const rolledBack = { ...HELD, image: 'old' } as const
   await restartEach(nodes, rolledBack, nodeId => nodes.run(nodeId, HELD, downgrade))
-  await assertReadable(t, nodes, 'after the rollback')
+  await assertUnreadable(t, nodes, 'after the rollback')
 
   await restartEach(nodes, NEW)
   await until('the upgrade is final', async () => {
     const status = JSON.parse(await nodes.request(1, STATUS_PATH))
-    return status.command_version > PREVIOUS_RELEASE.commandVersion
+    return status.command_version === COMMAND_VERSION
   })
   await assertUnreadable(t, nodes, 'after the upgrade')
-
-  const packets = await nodes.lab.capture(async () => {
-    await nodes.request(1, '/api/v1/cluster/nodes', { node_id: 4, addr: 'node4:5001' })
-    const outdated = await nodes.start(4, { image: 'old', variables: JOIN })
-    await outdated.ended
-    t.match(outdated.log(), /node 4 is refused as a plaintext peer/)
-    await allocateEverywhere(nodes)
-  })
-  t.notOk(packets.includes(HOST_NAME), 'the refused node was sent no data')
-  t.comment(
-    await waitForStatus(nodes, /node 4 is refused as a plaintext peer: .* with a newer program/),
-  )
-  await nodes.startUntilReady(4, { image: 'new', variables: JOIN })
 })
 
 t.test('an upgraded node finds and joins the previous release', { skip, timeout }, async t => {
@@ -156,5 +140,6 @@ t.test('an upgraded node finds and joins the previous release', { skip, timeout 
   await nodes.run(1, NEW, 'cluster add 4 node4:5001')
   await nodes.lab.waitUntilReady(3)
   await allocateEverywhere(nodes, [...NODE_IDS, 4])
-  t.match(await waitForStatus(nodes, /4 of 4 voters answer/), /held by nodes 1, 4/)
+  const status = await waitForStatus(nodes, /4 of 4 voters answer/)
+  t.equal(status.includes('held by nodes 1, 4'), HAS_UNRELEASED_VERSION)
 })

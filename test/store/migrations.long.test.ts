@@ -124,10 +124,10 @@ t.test('migrating twice changes nothing', async t => {
   db.close()
 })
 
-// Log 18 has the previous release's command version, so its rows must fit that release's schema.
+// Log 19 has the previous release's command version, so its rows must fit that release's schema.
 t.test('the reverse gives the older schema and the same rows', async t => {
   const { schema } = PREVIOUS_RELEASE
-  const path = join(await replayed(18), FILE)
+  const path = join(await replayed(19), FILE)
   const older = join(temporaryDirectory(t), 'older.db')
   writeAs(schema, path, older)
   const db = openDatabase(path, { mode: 'write', cacheBytes: 1 << 20 })
@@ -135,14 +135,4 @@ t.test('the reverse gives the older schema and the same rows', async t => {
   migrateBack(db, schema)
   db.close()
   t.strictSame(contentOf(path), contentOf(older))
-})
-
-t.test("the reverse names a holder's origin as a loss, and removes it", async t => {
-  const { schema } = PREVIOUS_RELEASE
-  const db = openDatabase(join(await replayed(19), FILE), { mode: 'write', cacheBytes: 1 << 20 })
-  t.teardown(() => void db.close())
-  t.ok(lossesOfReverse(db, schema).includes('origins of holders (1)'))
-  migrateBack(db, schema)
-  const tooLong = 'SELECT count(*) FROM claims WHERE json_array_length(details) > 21'
-  t.equal(db.prepare(tooLong).pluck().get(), 0)
 })

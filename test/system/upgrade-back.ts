@@ -8,6 +8,7 @@ import { Crowd } from '../dhcp/crowd.js'
 import type { Lab, LabNode } from '../dhcp/lab.js'
 import { createScope, LARGE_NETWORK, leasesOf } from '../dhcp/scopes.js'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
+import { HAS_UNRELEASED_VERSION } from '../support/releases.js'
 import { killOnTeardown } from './cluster-of-three.js'
 import { checkStatesAgree, commandVersionOf } from './cluster-queries.js'
 import { call } from './http.js'
@@ -24,6 +25,11 @@ const CLIENTS = 3
 const WRITES_PER_STAGE = 20
 /** Writers at full speed would fill the lists that the rest of the test reads again and again. */
 const PAUSE_MS = 100
+
+/** The field `upgrade` of the cluster's status while all three nodes have the hold. */
+export const HELD_UPGRADE = HAS_UNRELEASED_VERSION
+  ? { held_by: [1, 2, 3], back_to: PREVIOUS_RELEASE.version }
+  : null
 
 /** A running cluster of the older release, and what it holds. */
 export type Trip = {
@@ -92,7 +98,7 @@ export async function goUpAndBack(t: Test, trip: Trip): Promise<void> {
   await checkReplays(t, site, [...ofOlder, ...ofOne])
   t.match((await call(site.url, '/api/v1/cluster/status')).body, {
     command_version: commandVersion,
-    upgrade: { held_by: [1, 2, 3], back_to: PREVIOUS_RELEASE.version },
+    upgrade: HELD_UPGRADE,
   })
 
   const importIds = [written.appliedId, written.previewedId]

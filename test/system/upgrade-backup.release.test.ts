@@ -5,13 +5,12 @@ import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import type { Test } from 'tap'
-import { PREVIOUS_RELEASE } from '../../src/lib/index.js'
 import { type Daemon, dataDirectoryOf, ipamProgram } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { killOnTeardown, startCluster } from './cluster-of-three.js'
 import { checkStatesAgree } from './cluster-queries.js'
 import { call, createNetwork } from './http.js'
-import { downgrade, withHold } from './upgrade-back.js'
+import { downgrade, HELD_UPGRADE, withHold } from './upgrade-back.js'
 import {
   createToken,
   olderProgram,
@@ -49,9 +48,7 @@ t.test('a backup from the upgrade hold is restored after a rollback', { skip }, 
   const load = { members, networkId: (await write(site, '/api/v1/networks', network)).id }
 
   const beforeBackup = await replaceUnderLoad(t, load, upgrade)
-  t.match((await call(url, '/api/v1/cluster/status')).body, {
-    upgrade: { held_by: [1, 2, 3], back_to: PREVIOUS_RELEASE.version },
-  })
+  t.match((await call(url, '/api/v1/cluster/status')).body, { upgrade: HELD_UPGRADE })
   // The writers have stopped, so the backup must contain exactly these lists.
   const backedUp = await readLists(site, paths)
   const file = join(directory, 'held.backup')

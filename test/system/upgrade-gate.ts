@@ -1,15 +1,7 @@
 // The writes that a command version changes: they wait or keep the old rule while a node is older, and work once none is.
 
 import type { Test } from 'tap'
-import { undoneCreations } from './upgrade-actions.js'
-import { forcedChanges } from './upgrade-endings.js'
-import { holderRequests } from './upgrade-holders.js'
-import { keptLabels } from './upgrade-labels.js'
-import { loginTokens } from './upgrade-login-tokens.js'
-import { omittedSite } from './upgrade-netbox.js'
-import { numberPoolWrites } from './upgrade-number-pools.js'
 import type { Site } from './upgrade-plan.js'
-import { poolDeletions } from './upgrade-pool-deletion.js'
 
 export type NewWrite = {
   readonly name: string
@@ -20,8 +12,8 @@ export type NewWrite = {
   readonly upgraded: object
 }
 
-/** The second comes from a leader that is still old. */
-const WAITING = { status: 503, body: { reason: /^(?:version-gate|not-understood)$/ } }
+/** The `mixed` result of a write that needs the new version. The second reason comes from a leader that is still old. */
+export const WAITING = { status: 503, body: { reason: /^(?:version-gate|not-understood)$/ } }
 const HELD = {
   status: 503,
   body: { reason: 'version-gate', error: /upgrade\.hold on nodes 1, 2, 3/ },
@@ -31,16 +23,7 @@ const HELD = {
  * Each entry prepares writes that the unreleased command version changes. It is given a cluster of the previous release,
  * after `fillFeatures`. Empty the list after a release.
  */
-export const NEW_WRITES: readonly ((site: Site) => Promise<NewWrite[]>)[] = [
-  loginTokens,
-  poolDeletions,
-  keptLabels,
-  omittedSite,
-  undoneCreations,
-  site => holderRequests(site, WAITING),
-  async () => forcedChanges(WAITING),
-  async () => numberPoolWrites(WAITING),
-]
+export const NEW_WRITES: readonly ((site: Site) => Promise<NewWrite[]>)[] = []
 
 export async function newWritesOf(site: Site): Promise<NewWrite[]> {
   const writes: NewWrite[] = []

@@ -6,6 +6,7 @@ import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
 import { type Daemon, dataDirectoryOf, ipamProgram } from '../support/processes.js'
+import { HAS_UNRELEASED_VERSION } from '../support/releases.js'
 import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
 import { checkStatesAgree, untilNewestVersion } from './cluster-queries.js'
@@ -102,7 +103,7 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
   })
   t.equal(await statusOf(url, older.lease), 'allocated')
   for (const daemon of upgraded) await stopAndCheck(t, daemon, older)
-  if (wayBack) {
+  if (wayBack && HAS_UNRELEASED_VERSION) {
     const refusal = await downgrade(upgraded[0] as Daemon)
     t.match(
       refusal,

@@ -7,7 +7,7 @@ export const COMMAND_VERSION = 21
  * The previous release's command version. A node serves no request and runs no job until its cluster has reached it, so
  * only the ledger, which replays old Raft logs, needs to check for lower versions.
  */
-export const COMMAND_VERSION_MIN = 20
+export const COMMAND_VERSION_MIN = 21
 
 /** The version that introduced requests with a principal (an authenticated caller). */
 export const PRINCIPAL_VERSION = 4

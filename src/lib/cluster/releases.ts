@@ -7,4 +7,4 @@ export type Release = {
 }
 
 /** The only release from which a rolling upgrade starts, and to which a rollback returns. */
-export const PREVIOUS_RELEASE: Release = { version: '1.6.0', schema: 18, commandVersion: 20 }
+export const PREVIOUS_RELEASE: Release = { version: '2.0.0', schema: 19, commandVersion: 21 }

@@ -3,22 +3,29 @@
 import type { Config } from '../../config/index.js'
 import { COMMAND_VERSION_MIN } from '../../ledger/index.js'
 import { PREVIOUS_RELEASE } from '../../lib/index.js'
-import type { DirectoryIdentity } from '../../raft/index.js'
 import { type OfflineState, readOfflineState, type StoreView } from '../../store/index.js'
+import type { RemoteDirectory } from '../raft-thread/remote-directory.js'
 
 /**
  * Call it before the state is migrated, because the old release cannot start again afterwards.
+ *
+ * A node that starts empty, or with the operator's confirmation, may replay an old log before it reaches the minimum
+ * version. Its state then looks too old, so its admission is recorded, and it can restart in the middle of the replay.
  * @throws a message with the steps to take, if this is a cluster member whose data is too old for a rolling upgrade
  */
-export function assertUpgradeWindow(
+export async function admitToUpgradeWindow(
   config: Pick<Config, 'dataDirectory' | 'areAllNodesStopped'>,
-  identity: Pick<DirectoryIdentity, 'bootstrap'>,
-): void {
-  if (config.areAllNodesStopped) return
+  directory: Pick<RemoteDirectory, 'identity' | 'recordAdmission'>,
+): Promise<void> {
+  const { admittedVersion, bootstrap } = directory.identity
+  if (admittedVersion === COMMAND_VERSION_MIN) return
+  if (config.areAllNodesStopped) return directory.recordAdmission(COMMAND_VERSION_MIN)
   const state = readOfflineState(config.dataDirectory)
-  if (state === null || !isOlderThanPreviousRelease(state)) return
-  const members = state.cluster?.members ?? identity.bootstrap ?? []
-  if (members.length <= 1) return
+  if (state === null || isEmptyAndRecent(state))
+    return directory.recordAdmission(COMMAND_VERSION_MIN)
+  const members = state.cluster?.members ?? bootstrap ?? []
+  const isFinal = (state.cluster?.commandVersion ?? 1) >= COMMAND_VERSION_MIN
+  if (isFinal || members.length <= 1) return
   const { version } = PREVIOUS_RELEASE
   throw new Error(
     [
@@ -31,10 +38,8 @@ export function assertUpgradeWindow(
   )
 }
 
-function isOlderThanPreviousRelease({ schema, cluster }: OfflineState): boolean {
-  // A newer schema shows that this release has already migrated the state.
-  if (schema !== PREVIOUS_RELEASE.schema) return schema < PREVIOUS_RELEASE.schema
-  return cluster !== null && (cluster.commandVersion ?? 1) < COMMAND_VERSION_MIN
+function isEmptyAndRecent({ schema, cluster }: OfflineState): boolean {
+  return cluster === null && schema >= PREVIOUS_RELEASE.schema
 }
 
 /** Resolves once the cluster's first command is applied here, and the command version has reached the minimum. */

@@ -4,6 +4,7 @@ import type { Channel, DataDirectory, DirectoryIdentity } from '../../raft/index
 import type { ToRaftHost } from './raft-host.js'
 
 const IDENTITY_RECORDS = [
+  'recordAdmission',
   'recordBootstrap',
   'recordChange',
   'recordCluster',

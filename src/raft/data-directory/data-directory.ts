@@ -183,6 +183,10 @@ export class DataDirectory {
     })
   }
 
+  async recordAdmission(admittedVersion: number): Promise<void> {
+    await this.#update(identity => ({ ...identity, admittedVersion }))
+  }
+
   async recordSecretInUse(inUse: string): Promise<void> {
     await this.#update(identity => {
       const retired = identity.sealing?.inUse

@@ -36,6 +36,8 @@ export type DirectoryIdentity = StoredIdentity & {
   readonly comparisonProgress?: SliceProgress
   /** Since when this node's `upgrade.hold` has kept something back, by its wall clock. */
   readonly heldSinceMs?: number
+  /** The minimum command version of the release that let this node start with a state that had not reached it yet. */
+  readonly admittedVersion?: number
   /** Fingerprints of secrets, noted while there are two. */
   readonly sealing?: Pick<SecretReport, 'inUse' | 'retired'>
   /** Absent in a directory of a release that could lose entries from the state, until a check has found it sound. */

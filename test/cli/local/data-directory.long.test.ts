@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { PREVIOUS_RELEASE } from '../../../src/lib/index.js'
 import { ipamProgram } from '../../support/processes.js'
 import { t } from '../../support/tap.js'
 
@@ -21,7 +22,7 @@ const file = join(folder, 'cluster.yaml')
 for (const command of [
   ['check'],
   ['cluster', 'recover', '--dry-run'],
-  ['downgrade', '--to', '1.6.0'],
+  ['downgrade', '--to', PREVIOUS_RELEASE.version],
   ['vacuum'],
   ['set-aside'],
 ])

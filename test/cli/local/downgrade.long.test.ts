@@ -6,7 +6,6 @@ import { join } from 'node:path'
 import type { Test } from 'tap'
 import { createProgram, runProgram } from '../../../src/cli/index.js'
 import { localCommands } from '../../../src/cli/local/index.js'
-import { COMMAND_VERSION } from '../../../src/ledger/index.js'
 import { PREVIOUS_RELEASE } from '../../../src/lib/index.js'
 import { checkDirectory } from '../../../src/node/index.js'
 import {
@@ -34,6 +33,7 @@ import { ipamProgram } from '../../support/processes.js'
 import { t } from '../../support/tap.js'
 
 const TO = ['--to', PREVIOUS_RELEASE.version]
+const NEWER_VERSION = PREVIOUS_RELEASE.commandVersion + 1
 const NOBODY = 65534
 
 async function downgrade(directory: string, ...flags: string[]): Promise<Run> {
@@ -54,9 +54,9 @@ async function downgrade(directory: string, ...flags: string[]): Promise<Run> {
 
 const stateOf = (directory: string): string => currentDatabasePath(directory) as string
 
-async function heldNode(t: Test, version = PREVIOUS_RELEASE.commandVersion): Promise<string> {
+async function heldNode(t: Test): Promise<string> {
   const directory = temporaryDirectory(t)
-  await foundAtVersion(directory, version)
+  await foundAtVersion(directory, PREVIOUS_RELEASE.commandVersion)
   await changeIdentity(directory, { heldSinceMs: 1 })
   mkdirSync(join(directory, 'receiving'))
   return directory
@@ -104,12 +104,12 @@ async function assertRefused(t: Test, directory: string, why: RegExp): Promise<v
   t.strictSame(dataOf(directory), before)
 }
 
-t.test('it changes nothing without --yes, and names the options to remove', async t => {
+t.test('it changes nothing without --yes, and checks the options', async t => {
   const directory = await heldNode(t)
   const file = join(temporaryDirectory(t), 'cluster.yaml')
-  writeFileSync(file, 'upgrade: {hold: true, all_stopped: false}\n')
+  writeFileSync(file, 'upgrade: {hold: true}\n')
   const before = dataOf(directory)
-  const out = /can go back to 1\.6\.0.*refuses upgrade\.all_stopped in .*cluster\.yaml/s
+  const out = /can go back to 2\.0\.0.*accepts .*cluster\.yaml/s
   const flags = [...TO, '--config', file]
   t.match(await downgrade(directory, ...flags), { code: 2, out, err: /pass --yes/ })
   t.match(await downgrade(directory, ...flags, '--dry-run', '--yes'), { code: 0, out })
@@ -120,7 +120,7 @@ t.test('it changes nothing without --yes, and names the options to remove', asyn
   ])
   t.match(await downgrade(directory, ...flags, '--yes'), {
     code: 0,
-    out: /1\. Install 1\.6\.0 before.*\n2\. .*upgrade\.all_stopped/,
+    out: /1\. Install 2\.0\.0 before.*\n2\. Start the node/,
   })
 })
 
@@ -174,41 +174,24 @@ t.test('the install of a snapshot is left for the next start to finish', async t
 })
 
 t.test('a newer command version is refused, with what is still possible', async t => {
-  const notHeld = await heldNode(t, COMMAND_VERSION)
-  await assertRefused(t, notHeld, RegExp(`uses command version ${COMMAND_VERSION}.*Only a backup`))
+  const notHeld = await heldNode(t)
+  withDatabase(stateOf(notHeld), 'write', db =>
+    db.exec(`UPDATE state SET cluster = json_set(cluster, '$.commandVersion', ${NEWER_VERSION})`),
+  )
+  await assertRefused(t, notHeld, RegExp(`uses command version ${NEWER_VERSION}.*Only a backup`))
 })
 
 t.test('a newer entry is refused, although it is not committed', async t => {
   const directory = await heldNode(t)
   const entry = new EntryMaker(1).command(createNetwork('10.0.0.0/24'), {
-    version: COMMAND_VERSION,
+    version: NEWER_VERSION,
   })
   await appendToLog(directory, [entry])
   await assertRefused(
     t,
     directory,
-    RegExp(`The log has an entry of command version ${COMMAND_VERSION}`),
+    RegExp(`The log has an entry of command version ${NEWER_VERSION}`),
   )
-})
-
-t.test('a value that the older schema has no place for is never lost', async t => {
-  const directory = await heldNode(t)
-  const databasePath = stateOf(directory)
-  withDatabase(databasePath, 'write', db => {
-    const columns = db
-      .prepare<[], { name: string; type: string }>(
-        `SELECT name, type FROM pragma_table_info('api_tokens') WHERE "notnull"`,
-      )
-      .all()
-    // Every number is 1, so the row has `is_login`, which the previous release lacks.
-    const values = columns.map(({ type }) => (type === 'TEXT' ? "'[]'" : 1))
-    db.exec(`INSERT INTO api_tokens (${columns.map(({ name }) => name)}) VALUES (${values})`)
-  })
-  await assertRefused(t, directory, /cannot read: tokens of ipam login.* \(1\)/)
-  const conversion = { directory, databasePath, schema: PREVIOUS_RELEASE.schema }
-  await t.rejects(convertState(conversion), /differs from the original/)
-  t.equal(stateOf(directory), databasePath)
-  t.strictSame(readdirSync(join(directory, 'state')), ['0-0'])
 })
 
 t.test('a converted copy replaces the state, and has the same data', async t => {
@@ -241,10 +224,10 @@ t.test('a running node, an unfinished recovery and an empty directory are refuse
 })
 
 t.test('any release but the previous one is refused', async t => {
-  t.match(await downgrade('/none'), { code: 2, err: /name the release.*--to 1\.6\.0/ })
-  t.match(await downgrade('/none', '--to', '1.5.0'), {
+  t.match(await downgrade('/none'), { code: 2, err: /name the release.*--to 2\.0\.0/ })
+  t.match(await downgrade('/none', '--to', '1.6.0'), {
     code: 2,
-    err: /only 1\.6\.0, not 1\.5\.0.*restore a backup/,
+    err: /only 2\.0\.0, not 1\.6\.0.*restore a backup/,
   })
 })
 

@@ -2,14 +2,13 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Test } from 'tap'
 import { ACTION_PAUSE_MS_MAX } from '../../../src/ledger/index.js'
-import { RELEASED_VERSION } from '../../support/recording.js'
 import { t } from '../../support/tap.js'
 import { OWN, startWorld } from '../access/confined-history-world.js'
 
 type Options = { readonly id?: string; readonly user?: 'admin' | 'anna'; readonly key?: string }
 
-async function start(t: Test, version?: number) {
-  const world = await startWorld(t, version)
+async function start(t: Test) {
+  const world = await startWorld(t)
   const networkId = await world.network(OWN, 'own')
   await world.grant(OWN)
   const { actions } = world.gateway.store.reads
@@ -124,13 +123,4 @@ t.test('an import is one action, and its undo is another', async t => {
   const undone = await run('undo', 'undone')
   t.ok(undone.length > 1)
   t.has(undone[0], { kind: 'import-undo', undoneAction: applied[0]?.firstRevision })
-})
-
-t.test('until an upgrade is final, the id is accepted and joins nothing', async t => {
-  const { allocate, revisionsOf, gateway } = await start(t, RELEASED_VERSION)
-  await allocate({ id: 'job' })
-  const second = await allocate({ id: 'job' })
-  t.ok(second > 0)
-  t.same(revisionsOf(second), [second])
-  t.equal(gateway.store.reads.cluster()?.commandVersion, RELEASED_VERSION)
 })

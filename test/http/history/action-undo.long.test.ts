@@ -2,7 +2,6 @@
 import type { Test } from 'tap'
 import { GatewayError } from '../../../src/gateway/index.js'
 import { ipam } from '../../support/command-line.js'
-import { RELEASED_VERSION } from '../../support/recording.js'
 import { t } from '../../support/tap.js'
 import { until } from '../../system/until.js'
 import { OWN, startWorld } from '../access/confined-history-world.js'
@@ -10,8 +9,8 @@ import { OWN, startWorld } from '../access/confined-history-world.js'
 type Options = { readonly id?: string; readonly user?: 'admin' | 'anna'; readonly key?: string }
 type Host = { readonly id: string; readonly ip: string }
 
-async function start(t: Test, version?: number) {
-  const world = await startWorld(t, version)
+async function start(t: Test) {
+  const world = await startWorld(t)
   const networkId = await world.network('10.8.0.0/20', 'large')
   const send = async (line: string, body?: unknown, { id, user = 'admin', key }: Options = {}) => {
     const [method = '', path = ''] = line.split(' ')
@@ -263,12 +262,4 @@ t.test('ipam undo undoes several revisions only if it is told to', async t => {
   t.match(refused.err, 'the other 3 objects, add --skip-conflicts')
   t.match(await cli('--yes --skip-conflicts'), { code: 0, out: conflict })
   t.equal(await allocatedCount(), 1)
-})
-
-t.test('until an upgrade is final, conflicts are skipped with the commands of old', async t => {
-  const { undo, allocateMany, admin, gateway } = await start(t, RELEASED_VERSION)
-  const { hosts, revision } = await allocateMany(3, 'job')
-  for (const { id } of hosts.slice(1)) await admin('PATCH', `/allocations/${id}`, { location: 'x' })
-  t.has((await undo(revision, SKIP)).json, { undone_count: 1, skipped_count: 2 })
-  t.equal(gateway.store.reads.cluster()?.commandVersion, RELEASED_VERSION)
 })

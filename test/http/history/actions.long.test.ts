@@ -1,14 +1,13 @@
 // The history by action, in the API and the CLI: large revisions, the names of sites, and what a team member sees.
 import type { Test } from 'tap'
 import { ipam } from '../../support/command-line.js'
-import { RELEASED_VERSION } from '../../support/recording.js'
 import { t } from '../../support/tap.js'
 import { startWorld } from '../access/confined-history-world.js'
 
 type Entry = { revision: number; details: string; change_count: number; omitted?: number }
 
-async function start(t: Test, version?: number) {
-  const world = await startWorld(t, version)
+async function start(t: Test) {
+  const world = await startWorld(t)
   const { admin } = world
   const network = async (cidr: string, site?: string): Promise<string> =>
     (await admin('POST', '/networks', { cidr, tags: site ? [`site=${site}`] : [] })).id
@@ -73,9 +72,8 @@ t.test("a site's deletion is one action, before and after its undo", async t => 
   t.same(await titles(2), ['Restored site Berlin', 'Deleted site Berlin'])
 })
 
-for (const version of [undefined, RELEASED_VERSION])
-  t.test(`a network's deletion is not a site's (command version ${version ?? 'now'})`, async t => {
-    const { admin, network, fill, remove, undo, titles } = await start(t, version)
+t.test("a network's deletion is not a site's", async t => {
+    const { admin, network, fill, remove, undo, titles } = await start(t)
     const root = await network('10.10.0.0/16', 'Berlin')
     await fill(await network('10.10.1.0/24', 'Berlin'), 2)
     await network('10.10.2.0/24', 'Berlin')

@@ -4,7 +4,6 @@ import { jobSubmitContext } from '../../../src/effects/job-commands.js'
 import type { Command } from '../../../src/ledger/index.js'
 import { grant } from '../../ledger/granted.js'
 import { numberPool, pool } from '../../ledger/world.js'
-import { RELEASED_VERSION } from '../../support/recording.js'
 import { StoreGateway } from '../../support/store-gateway.js'
 import { t } from '../../support/tap.js'
 import { startWorld } from '../access/confined-history-world.js'
@@ -140,10 +139,3 @@ t.test(
     t.equal(gateway.store.reads.identities().user(id)?.role, 'manager')
   },
 )
-
-t.test('a creation is not undone before all nodes are upgraded', async t => {
-  const { admin, revision } = await startWorld(t, RELEASED_VERSION)
-  await admin('POST', '/networks', { cidr: '10.0.0.0/24' })
-  t.equal((await admin('GET', `/actions/${revision()}`)).can_undo, false)
-  await t.rejects(admin('POST', `/changes/${revision()}/undo`, {}), /not-undoable/)
-})

@@ -2,7 +2,8 @@
 import type { Test } from 'tap'
 import { COMMAND_VERSION_MIN } from '../../../src/ledger/index.js'
 import { PREVIOUS_RELEASE } from '../../../src/lib/index.js'
-import { assertUpgradeWindow } from '../../../src/node/cluster/upgrade-window.js'
+import { admitToUpgradeWindow } from '../../../src/node/cluster/upgrade-window.js'
+import { DataDirectory } from '../../../src/raft/index.js'
 import { createStateFolder, setCurrentDatabase } from '../../../src/store/directory-layout.js'
 import { readOfflineState, SCHEMA_VERSION } from '../../../src/store/index.js'
 import { migrate } from '../../../src/store/migrations/index.js'
@@ -14,8 +15,22 @@ const TOO_OLD = /too old for a rolling upgrade.*not been migrated.*IPAM_UPGRADE_
 
 type Data = { readonly schema: number; readonly commandVersion: number; readonly members: number }
 
-async function directoryWith(t: Test, { schema, commandVersion, members }: Data): Promise<string> {
-  const directory = temporaryDirectory(t)
+async function emptyDirectory(t: Test): Promise<DataDirectory> {
+  const directory = await DataDirectory.open(temporaryDirectory(t), { nodeId: 1 })
+  t.teardown(() => directory.close())
+  return directory
+}
+
+async function directoryWith(t: Test, data: Data): Promise<DataDirectory> {
+  const directory = await emptyDirectory(t)
+  await writeState(directory, data)
+  return directory
+}
+
+async function writeState(
+  { directory }: DataDirectory,
+  { schema, commandVersion, members }: Data,
+): Promise<void> {
   const path = createStateFolder(directory)
   const db = openDatabase(path, { mode: 'create', cacheBytes: 1 << 20 })
   migrate(db, schema)
@@ -23,39 +38,36 @@ async function directoryWith(t: Test, { schema, commandVersion, members }: Data)
   db.prepare('UPDATE state SET cluster = ?').run(JSON.stringify({ commandVersion, members: nodes }))
   db.close()
   await setCurrentDatabase(directory, path)
-  return directory
 }
 
-function start(dataDirectory: string, areAllNodesStopped = false): void {
-  assertUpgradeWindow({ dataDirectory, areAllNodesStopped }, { bootstrap: null })
+function start(directory: DataDirectory, areAllNodesStopped = false): Promise<void> {
+  return admitToUpgradeWindow({ dataDirectory: directory.directory, areAllNodesStopped }, directory)
 }
 
-t.test('a member with older data is refused until the operator confirms', async t => {
+t.test('a member with older data is refused until the operator has confirmed once', async t => {
   const directory = await directoryWith(t, { schema: 8, commandVersion: 6, members: 3 })
-  t.throws(() => start(directory), TOO_OLD)
-  t.equal(readOfflineState(directory)?.schema, 8)
-  t.doesNotThrow(() => start(directory, true))
+  await t.rejects(start(directory), TOO_OLD)
+  await t.rejects(start(directory), TOO_OLD, 'a refusal is no admission')
+  t.equal(readOfflineState(directory.directory)?.schema, 8)
+  await t.resolves(start(directory, true))
+  await t.resolves(start(directory))
 })
 
 t.test('a member of the previous release is refused unless its upgrade is final', async t => {
   const final = { ...PREVIOUS_RELEASE, members: 3 }
   const held = await directoryWith(t, { ...final, commandVersion: COMMAND_VERSION_MIN - 1 })
-  t.throws(() => start(held), TOO_OLD)
-  const finalised = await directoryWith(t, final)
-  t.doesNotThrow(() => start(finalised))
+  await held.recordAdmission(COMMAND_VERSION_MIN - 1)
+  await t.rejects(start(held), TOO_OLD)
+  await t.resolves(start(await directoryWith(t, final)))
 })
 
-t.test('a node that restarts while it replays an old log is not refused', async t => {
-  const directory = await directoryWith(t, {
-    schema: SCHEMA_VERSION,
-    commandVersion: 6,
-    members: 3,
-  })
-  t.doesNotThrow(() => start(directory))
+t.test('a new node that restarts while it replays an old log is not refused', async t => {
+  const directory = await emptyDirectory(t)
+  await start(directory)
+  await writeState(directory, { schema: SCHEMA_VERSION, commandVersion: 6, members: 3 })
+  await t.resolves(start(directory))
 })
 
-t.test('a standalone node and an empty directory need no confirmation', async t => {
-  const directory = await directoryWith(t, { schema: 8, commandVersion: 6, members: 1 })
-  t.doesNotThrow(() => start(directory))
-  t.doesNotThrow(() => start(temporaryDirectory(t)))
+t.test('a standalone node needs no confirmation', async t => {
+  await t.resolves(start(await directoryWith(t, { schema: 8, commandVersion: 6, members: 1 })))
 })

@@ -78,7 +78,6 @@ t.test('the limit never drops below the version that the cluster has already rea
 })
 
 t.test('a hold on any member keeps the version in use, except in a new cluster', async t => {
-  const older = COMMAND_VERSION - 1
   const limitWith = (holderId: number, clusterVersion: number): number => {
     const versions = [1, 2, 3, 9].map((nodeId): [number, ProgramVersion] => [
       nodeId,
@@ -90,6 +89,7 @@ t.test('a hold on any member keeps the version in use, except in a new cluster',
     ])
     return versionLimit({ ...view, clusterVersion, peerVersions: new Map(versions) })
   }
+  const older = COMMAND_VERSION_MIN
   t.equal(limitWith(1, older), older, 'on the leader')
   t.equal(limitWith(3, older), older, 'on another member')
   t.equal(limitWith(9, older), COMMAND_VERSION, 'not on a node that is no member')

@@ -77,6 +77,7 @@ t.test('a conversion is refused if the disk has no room for the copy', async t =
 
 t.test('a conversion fails once the upgrade is final, and leaves no file', async t => {
   const { store, copies } = await heldStore(t, COMMAND_VERSION)
-  await t.rejects(store.takeConverted(PREVIOUS_RELEASE), /can no longer be rolled back/)
+  const outgrown = { ...PREVIOUS_RELEASE, commandVersion: COMMAND_VERSION - 1 }
+  await t.rejects(store.takeConverted(outgrown), /can no longer be rolled back/)
   t.same(copies(), [])
 })
