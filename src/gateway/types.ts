@@ -24,7 +24,7 @@ export type SubmitContext = {
   /** The signed-in caller, checked again when the command is applied. */
   readonly principal?: Principal | null
   readonly idempotency: IdempotencyKey | null
-  /** Requires `ACTION_VERSION`, which the caller must have seen in force. */
+  /** Joins the command to the action of earlier commands. */
   readonly action?: ActionLink | undefined
   /** Minimum command version for the request. Defaults to the version that introduced the command. */
   readonly version?: number

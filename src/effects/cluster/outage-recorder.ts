@@ -10,8 +10,6 @@ export type Outage = { readonly sinceMs: number; readonly untilMs: number }
 
 export type OutageRecorderDependencies = {
   readonly gateway: Pick<GatewayView, 'submit'>
-  /** Whether the cluster's command version has `clock.pause`. */
-  readonly canPauseExpiry: () => boolean
   /** When the next lease, hold or reservation ends, in cluster time; null if none will. */
   readonly nextDueMs: () => number | null
   readonly log: Pick<Log, 'warn'>
@@ -36,10 +34,9 @@ export class OutageRecorder {
 
   /** @throws GatewayError */
   async record(outages: readonly Outage[], now: Now): Promise<void> {
-    const { canPauseExpiry, nextDueMs } = this.#dependencies
+    const { nextDueMs } = this.#dependencies
     for (const outage of outages.filter(one => this.#isOpen(one, now))) {
       const affectsAnything = (nextDueMs() ?? Infinity) < graceEndOf(outage) + now.addedMs
-      if (affectsAnything && !canPauseExpiry()) return
       if (affectsAnything) await this.#pause(outage)
       const listed = new Set(outages.map(({ untilMs }) => untilMs))
       this.#handled = this.#handled.intersection(listed).add(outage.untilMs)

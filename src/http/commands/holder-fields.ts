@@ -1,17 +1,8 @@
 // The request and response fields for holders, shared by addresses, blocks, networks and numbers. A holder is a name
 // that the client chooses. Repeating a request with the same holder returns the same resource instead of a new one.
 import { Type } from '@sinclair/typebox'
-import {
-  type AllocationFacts,
-  type Command,
-  HOLDER_BYTES_MAX,
-  HOLDER_ORIGIN_CHARACTERS_MAX,
-  HOLDER_REQUEST_VERSION,
-  holdersOf,
-  type Result,
-} from '../../ledger/index.js'
+import { HOLDER_BYTES_MAX, HOLDER_ORIGIN_CHARACTERS_MAX, holdersOf, type Result } from '../../ledger/index.js'
 import { singleLineOptions } from '../answer/schema-parts.js'
-import type { Call } from '../call.js'
 
 export const holderName = Type.String({
   ...singleLineOptions(1, HOLDER_BYTES_MAX),
@@ -32,7 +23,7 @@ export const holderOriginInput = Type.Optional(
   Type.String({
     ...singleLineOptions(1, HOLDER_ORIGIN_CHARACTERS_MAX),
     description:
-      "With holder: where it runs, such as a machine's id, so that a clean-up can tell its own holders from others'. Ignored until an upgrade is final.",
+      "With holder: where it runs, such as a machine's id, so that a clean-up can tell its own holders from others'.",
   }),
 )
 
@@ -73,30 +64,6 @@ export function permanenceOf(body: {
   readonly ttl_hours?: number | null
 }): { permanent?: true } {
   return body.holder !== undefined && body.ttl_hours === null ? { permanent: true } : {}
-}
-
-type HolderStep = {
-  readonly type: string
-  readonly permanent?: boolean
-  readonly facts?: AllocationFacts
-}
-
-/** Until an upgrade is final, `permanent` and `holderOrigin` cannot enter the log, and the request is served without them. */
-export function withKnownHolderFields(call: Call, command: Command): Command {
-  const isAffected = 'holder' in command || command.type === 'transaction'
-  if (!isAffected || call.app.commandVersion() >= HOLDER_REQUEST_VERSION) return command
-  const known =
-    command.type === 'transaction'
-      ? { ...command, steps: command.steps.map(withoutNewFields) }
-      : withoutNewFields(command)
-  return known as Command
-}
-
-function withoutNewFields({ permanent: _, ...step }: HolderStep): HolderStep {
-  if (step.facts?.holderOrigin === undefined) return step
-  const { facts: allFacts, ...others } = step
-  const { holderOrigin: __, ...facts } = allFacts
-  return Object.keys(facts).length === 0 ? others : { ...others, facts }
 }
 
 export function isRepeated({ repeated }: Result): boolean {

@@ -1,12 +1,6 @@
 // Builds state machine commands from requests for number pools (VLAN ids, VNIs, AS numbers, route targets, distinguishers).
 
-import {
-  type Command,
-  ENDING_VERSION,
-  type NumberKind,
-  type NumberPool,
-  type RouteFormat,
-} from '../../ledger/index.js'
+import { type Command, type NumberKind, type NumberPool, type RouteFormat } from '../../ledger/index.js'
 import { becauseIt, omitUndefined, parseAsdot } from '../../lib/index.js'
 import { invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
@@ -116,10 +110,4 @@ export function allocateNumberCommand<Pool>(pool: Pool, body: NewNumber) {
     ...(body.name ? { name: body.name } : {}),
     ...holderOf(body),
   } satisfies Omit<Command<'number.allocate'>, 'pool'> & { pool: Pool }
-}
-
-/** A cluster with an older command version does not know the field, and deletes a pool's numbers without it. */
-export function withContentsField({ view }: Call, isWanted: boolean): { withContents?: true } {
-  const version = view.reads.cluster()?.commandVersion ?? 1
-  return isWanted && version >= ENDING_VERSION ? { withContents: true } : {}
 }

@@ -6,8 +6,6 @@ import { ApiError } from '../answer/api-error.js'
 import { replayHeaders } from '../answer/send.js'
 import type { Call } from '../call.js'
 import { idempotencyOf, ifMatchTags, revisionsOf } from '../request/request-headers.js'
-import { withKnownHolderFields } from './holder-fields.js'
-import { withKnownRemovals } from './label-removals.js'
 
 /** The outcome of a command that was applied successfully. */
 export type CommandResult = {
@@ -65,8 +63,7 @@ function submitOnce(
   scopeSuffix: string,
 ): Promise<Outcome> {
   const scope = `${call.access.idempotencyScope}${scopeSuffix}`
-  const known = withKnownHolderFields(call, command)
-  return call.access.submit(withKnownRemovals(call, known), idempotencyOf(call, scope, body))
+  return call.access.submit(command, idempotencyOf(call, scope, body))
 }
 
 /**

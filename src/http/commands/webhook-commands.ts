@@ -1,15 +1,9 @@
 // What /api/v1 and /ipam both need to create or edit a webhook: the check of its URL, and its secrets.
-import {
-  AUTHORIZATION_CHARACTERS_MAX,
-  checkWebhookUrl,
-  WEBHOOK_OWNER_VERSION,
-  type Webhook,
-} from '../../ledger/index.js'
+import { AUTHORIZATION_CHARACTERS_MAX, checkWebhookUrl, type Webhook } from '../../ledger/index.js'
 import { becauseIt } from '../../lib/index.js'
-import { Refused } from '../../service/index.js'
 import { ApiError, invalidSecret, invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
-import { ifMatchRevision, ifMatchTags, revisionsOf } from '../request/request-headers.js'
+import { ifMatchRevision } from '../request/request-headers.js'
 import { stoppedReasonOf } from '../resources/webhooks.js'
 import { refuseBeforeLog } from './refuse-before-log.js'
 
@@ -77,19 +71,8 @@ export function secretOf({ app, view }: Call, id: number): string {
   )
 }
 
-/**
- * The field of `webhook.update` for If-Match. Until every node knows that field, the revision is compared here instead.
- * Call `awaitLinearizableRead` first.
- * @throws Refused revision-mismatch, ApiError 400 or 412
- */
-export function revisionCondition(
-  call: Call,
-  { revision }: { readonly revision: number },
-): { readonly ifRevision?: number } {
+/** The field of `webhook.update` for If-Match. @throws ApiError 400 or 412 */
+export function revisionCondition(call: Call): { readonly ifRevision?: number } {
   const expected = ifMatchRevision(call)
-  if (expected === null) return {}
-  const { commandVersion = 1 } = call.access.service.nodeView.reads.cluster() ?? {}
-  if (commandVersion >= WEBHOOK_OWNER_VERSION) return { ifRevision: expected }
-  if (revisionsOf(ifMatchTags(call) ?? []).includes(revision)) return {}
-  throw new Refused({ code: 'revision-mismatch', expected, actual: revision })
+  return expected === null ? {} : { ifRevision: expected }
 }

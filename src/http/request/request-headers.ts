@@ -1,6 +1,6 @@
 // Parses X-Request-Id, Request-Timeout, Idempotency-Key, If-Match and If-None-Match.
 import { createHash } from 'node:crypto'
-import { type IdempotencyKey, RETRY_QUERY_VERSION } from '../../ledger/index.js'
+import { type IdempotencyKey } from '../../ledger/index.js'
 import { sha256 } from '../../service/index.js'
 import { ApiError, invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
@@ -71,18 +71,13 @@ export function idempotencyOf(call: Call, scope: string, body: unknown): Idempot
   const ifMatch = call.request.headers['if-match'] ?? ''
   return {
     scopeHash: sha256(`${scope}\n${call.request.method}\n${path}\n${key}`),
-    requestHash: sha256(`${bodyText}\n${ifMatch}${comparedQuery(call, url.slice(path.length))}`),
+    requestHash: sha256(`${bodyText}\n${ifMatch}${comparedQuery(url.slice(path.length))}`),
   }
 }
 
-/**
- * The query as a line of the hashed text, with its parameters sorted; empty if there is none. A retry may reach any
- * node, so the query counts only once the command version shows that every node compares it.
- */
-function comparedQuery({ app }: Call, search: string): string {
+/** The query as a line of the hashed text, with its parameters sorted; empty if there is none. */
+function comparedQuery(search: string): string {
   if (search === '') return ''
-  const version = app.commandVersion()
-  if (version < RETRY_QUERY_VERSION) return ''
   const parameters = new URLSearchParams(search)
   parameters.sort()
   return parameters.size === 0 ? '' : `\n${parameters}`

@@ -181,7 +181,7 @@ export class Planner {
       case 'reserved-cidr': {
         const verdict = this.#prefixes.reservation(vrf, item)
         return withPrerequisites(
-          this.source?.addressSuccession?.place(vrf, item, verdict) ?? verdict,
+          this.source?.addressSuccession.place(vrf, item, verdict) ?? verdict,
         )
       }
       case 'zone':

@@ -1,11 +1,5 @@
 // Makes a plan whose verdicts are those of the ledger: it plans, has the steps rehearsed, and corrects the rows.
-import {
-  FOLLOW_VERSION,
-  type ImportCommand,
-  type Refusal,
-  type Surprise,
-  type Warning,
-} from '../../ledger/index.js'
+import { type ImportCommand, type Refusal, type Surprise, type Warning } from '../../ledger/index.js'
 import { type Clause, clause, type Sentence } from '../clauses/clause.js'
 import type { Mentioned } from '../completeness/mentioned.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
@@ -89,9 +83,7 @@ export function* rehearsedPlan(request: PlanRequest): Rehearsing<RehearsedPlan> 
     if (isStale) continue
     if (cutIds.length > 0) notes.push([clause('row-grants-end', { grants: grantList(cutIds) })])
     if (parts.warnedCount > 0) notes.push([clause('row-warned', { n: parts.warnedCount })])
-    // Import reservations would accumulate over the runs of a source that cannot own them yet.
-    const mayKeep = options.source === undefined || version >= FOLLOW_VERSION
-    const last = yield* planKept(request, parts, mayKeep ? toKeep : [])
+    const last = yield* planKept(request, parts, toKeep)
     for (const _ of parts.seal()) yield null
     return { parts, notes: [...notes, ...last.notes], kept: last.kept, siteNames }
   }

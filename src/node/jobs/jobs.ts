@@ -22,14 +22,7 @@ import {
   webhookJobDefaults,
 } from '../../effects/index.js'
 import { alertEvent, watchEvent } from '../../http/index.js'
-import {
-  type ClusterTime,
-  expiryCutoffAt,
-  mayActFor,
-  pausedEndMs,
-  RECOVERY_VERSION,
-  UNCORRECTED_TIME,
-} from '../../ledger/index.js'
+import { type ClusterTime, expiryCutoffAt, mayActFor, pausedEndMs, UNCORRECTED_TIME } from '../../ledger/index.js'
 import { CLOCK_STEP_MS, systemClock } from '../../raft/index.js'
 import { watchForReset } from '../admin-reset.js'
 import { addWebhookGauge, mailMetrics, webhookMetrics } from '../metrics/node-metrics.js'
@@ -113,7 +106,6 @@ function startClockJob(opened: NodeResources, { gateway, driver }: RunningMember
       timeMs: () => driver.entryTimeMs(),
       effectsOff: () => effectsOff(opened),
       keepsDhcpLeases: () => store.reads.plan.scopes().length > 0,
-      canPauseExpiry: () => (store.reads.cluster()?.commandVersion ?? 1) >= RECOVERY_VERSION,
       nextDueMs: () => store.reads.nextDueMs(),
       expiredCountAt: timeMs => store.reads.expiredCountAt(timeMs),
       clock: systemClock,

@@ -102,10 +102,6 @@ async function examine(directory: string, node: StoppedNode): Promise<Downgrade>
   const { databasePath, cluster, applied } = node.state
   const commandVersion = cluster?.commandVersion ?? 1
   if (commandVersion > release.commandVersion) throw tooNew('The cluster uses', commandVersion)
-  if (cluster?.isUnconfirmed)
-    throw new DowngradeRefusal(
-      `Automatic allocation waits after a restore or a recovery, and ${release.version} would not wait. Start the node with its upgrade hold, and run ipam cluster confirm-data first.`,
-    )
   const entries = await readEntries(directory, node)
   // Applied ones count too: this node may have to send them to another.
   const newest = entries.reduce((highest, entry) => Math.max(highest, versionOf(entry)), 1)

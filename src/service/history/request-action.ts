@@ -1,5 +1,5 @@
 // Joins the commands of one request into one action, and knows whether the request has changed anything.
-import { ACTION_VERSION, type ActionLink, type Outcome } from '../../ledger/index.js'
+import { type ActionLink, type Outcome } from '../../ledger/index.js'
 import type { Service } from '../service.js'
 
 export class RequestAction {
@@ -20,16 +20,11 @@ export class RequestAction {
     this.id = id
   }
 
-  /** False until an upgrade is final. Each revision is then an action of its own. */
-  get isRecorded(): boolean {
-    return (this.#service.internal.store.reads.cluster()?.commandVersion ?? 1) >= ACTION_VERSION
-  }
-
   /** What the next command must carry. */
   get link(): ActionLink | undefined {
     const { id, revision } = this
-    if (id !== null) return this.isRecorded ? { id } : undefined
-    return revision !== null && this.isRecorded ? { afterRevision: revision } : undefined
+    if (id !== null) return { id }
+    return revision === null ? undefined : { afterRevision: revision }
   }
 
   /** @param outcome of a command that this node has applied, or that an idempotency key replays */

@@ -12,14 +12,7 @@ import {
   type SourceTerms,
   unpackRows,
 } from '../../import/index.js'
-import {
-  type Cidr,
-  EntrySet,
-  FOLLOW_VERSION,
-  type IdempotencyKey,
-  type Source,
-  type SourceRun,
-} from '../../ledger/index.js'
+import { type Cidr, EntrySet, type IdempotencyKey, type Source, type SourceRun } from '../../ledger/index.js'
 import { reportsDifference } from '../../lib/index.js'
 import type { Access } from '../access.js'
 import { Refused } from '../refusals.js'
@@ -111,7 +104,7 @@ export async function planSourceRun(
     accounts: [...(source?.accounts.length ? source.accounts : file.listing.accounts)],
     expectedIntervalMs,
     refusedCount: countOf(parts, 'refused'),
-    ...(terms.version >= FOLLOW_VERSION && listingFactsOf(source, about, listedIds)),
+    ...listingFactsOf(source, about, listedIds),
   }
   if (parts.stepCount > 0) return storePlan(uploader, { ...plan, about, source: run }, keys.preview)
   const record = { type: 'source.record-run', run } as const

@@ -1,17 +1,6 @@
 // Tells the planner about a source and its neighbours, and collects what the run lists without owning it.
 import { isExcluded, type SourceEntry, type SourceTerms } from '../../import/index.js'
-import {
-  type Cidr,
-  EntrySet,
-  FOLLOW_VERSION,
-  networkRange,
-  type Place,
-  placeOfContent,
-  placeOfNetwork,
-  type Source,
-  type SourceEntryKind,
-  type SourceMarks,
-} from '../../ledger/index.js'
+import { type Cidr, EntrySet, networkRange, type Place, placeOfContent, placeOfNetwork, type Source, type SourceEntryKind, type SourceMarks } from '../../ledger/index.js'
 import { lazy } from '../../lib/index.js'
 import type { Access } from '../access.js'
 import { allPages } from '../all-pages.js'
@@ -30,7 +19,6 @@ export function termsOf(
 ): { readonly terms: SourceTerms; readonly listedIds: ListedIds } {
   const { reads } = access.service.internal.store
   const id = source?.id ?? null
-  const version = reads.cluster()?.commandVersion ?? 1
   const listedIds: ListedIds = { network: new Set(), allocation: new Set(), reservation: new Set() }
   const sources = lazy(() => new Map(reads.sources.all().map(one => [one.id, one])))
   const heirs = lazy(() => heirsAmong([...sources().values()].filter(one => one.id !== id)))
@@ -40,7 +28,6 @@ export function termsOf(
   const terms: SourceTerms = {
     ...settings,
     id,
-    version,
     nowMs: access.service.nowMs(),
     ownedEntries: () => (source === null ? [] : ownedEntries(access, source, excluded)),
     hasSource: stored => ownerOf(stored) !== undefined,
@@ -48,7 +35,7 @@ export function termsOf(
     formerNamesOf: vrfId => history.formerNamesOf(vrfId, source?.lastRunRevision ?? 0),
     ownerNameOf: ({ stored }) => ownerOf(stored)?.name ?? null,
     noteListed: entry => {
-      if (version >= FOLLOW_VERSION && mayEdit(access, entry))
+      if (mayEdit(access, entry))
         listedIds[entry.kind].add(entry.stored.id)
     },
     heirOf: ({ kind, stored }) =>

@@ -162,7 +162,7 @@ export async function storePlan(
   const { access } = uploader
   const create = {
     ...createCommand(upload === null ? plan : { ...plan, about: { ...plan.about, upload } }),
-    ...(access.action.isRecorded && titleFieldsOf(plan.about)),
+    ...titleFieldsOf(plan.about),
   }
   const { version } = plan.parts
   // A repeated upload that is stored already needs no room.

@@ -46,7 +46,6 @@ async function leaderThatCannotWrite(
           isSettled: true,
           ...reading,
         },
-      canPauseExpiry: () => false,
       nextDueMs: () => START_MS,
       keepsDhcpLeases: () => false,
       time: () => UNCORRECTED_TIME,
@@ -88,7 +87,7 @@ t.test('expiry is suspended for an hour after a standstill that could not be rec
   t.notOk(job.isExpirySuspended)
 })
 
-t.test('a leader pauses expiry by itself while the command version is too old', async t => {
+t.test('a leader pauses expiry by itself while it cannot record the outage', async t => {
   const outage = { sinceMs: START_MS - 10_000, untilMs: START_MS }
   const reading = { differenceMs: 0, standstillMs: 0, outages: [outage] }
   const { clock, job, submitted } = await leaderThatCannotWrite(reading)
@@ -96,7 +95,7 @@ t.test('a leader pauses expiry by itself while the command version is too old', 
   t.ok(job.isExpirySuspended)
   await clock.run(10_000)
   t.notOk(job.isExpirySuspended)
-  t.strictSame(submitted, [])
+  t.match(submitted[0], { type: 'clock.pause', ...outage })
 })
 
 t.test('nothing expires before a new leader knows whether there was a standstill', async t => {

@@ -174,7 +174,6 @@ export class ClockWorld {
         reading: () => driver.clockReading(),
         timeMs: () => driver.entryTimeMs(),
         keepsDhcpLeases: () => store.reads.plan.scopes().length > 0,
-        canPauseExpiry: () => true,
         nextDueMs: () => store.reads.nextDueMs(),
         expiredCountAt: timeMs => store.reads.expiredCountAt(timeMs),
       },

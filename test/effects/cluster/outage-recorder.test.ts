@@ -13,7 +13,6 @@ t.test('a copy of a recorded outage neither pauses expiry again nor suspends it'
   }
   const recorder = new OutageRecorder({
     gateway: { submit } as unknown as GatewayView,
-    canPauseExpiry: () => true,
     nextDueMs: () => 0,
     log: { warn: () => {} },
   })

@@ -206,16 +206,6 @@ t.test('the undo of an import restores the mask of a host in a network that it a
   t.match(await addresses(), { results: [{ address: '10.1.0.5/24' }] })
 })
 
-t.test('a cluster at the previous command version still serves these writes', async t => {
-  const { send, statusOf } = await start(t, 20)
-  const scope_id = (await send('POST', 'dcim/sites/', { name: 'Oslo' })).id
-  const rir = (await send('POST', 'ipam/rirs/', { name: 'Private' })).id
-  await send('POST', 'ipam/prefixes/', { prefix, scope_type: 'dcim.site', scope_id })
-  await send('POST', 'ipam/aggregates/', { prefix, rir, description: 'Shared' })
-  t.match(await send('PUT', 'ipam/prefixes/1/', { prefix }), { scope: null, description: 'Shared' })
-  t.equal(await statusOf('DELETE', 'ipam/prefixes/1/'), 204)
-})
-
 t.test('a custom field keeps a false default and the settings for forms', async t => {
   const { send } = await start(t)
   const settings = { default: false, search_weight: 5, is_cloneable: true }

@@ -19,12 +19,6 @@ t.test('the query is part of the request', async t => {
   t.equal(await remove('?with_contents=true', 'deleted'), 422)
 })
 
-t.test('during an upgrade, the query is ignored as it is by the older nodes', async t => {
-  const { admin } = await startScoped(t, 'allocate', 20)
-  t.equal((await admin('DELETE networks/net-4', undefined, key('a'))).status, 204)
-  t.equal((await admin('DELETE networks/net-4?to_parent=true', undefined, key('a'))).status, 204)
-})
-
 t.test('a retry is replayed after its expiry time has passed', async t => {
   const { admin, make, gateway } = await startScoped(t)
   const until = new Date(gateway.timeMs + MINUTE_MS).toISOString()

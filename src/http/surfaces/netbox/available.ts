@@ -105,7 +105,7 @@ const createPrefixes: RouteHandler = (call, { query, body }) => {
   const request = { kind: prefixKind, call, query, body, id: null }
   return createWithCommand(request, blockFields, (input, context) => {
     const { prefix_length: prefixLength } = input as { readonly prefix_length: number }
-    return createPrefixCommand(input, { parentId, prefixLength }, context)
+    return createPrefixCommand(input, { parentId, prefixLength })
   })
 }
 

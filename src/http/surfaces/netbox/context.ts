@@ -1,4 +1,3 @@
-import { READ_BACK_VERSION } from '../../../ledger/index.js'
 import type { Reads } from '../../../service/index.js'
 import { publicUrlOf } from '../../answer/public-url.js'
 import type { Call } from '../../call.js'
@@ -17,9 +16,4 @@ export function contextOf(call: Call): Context {
 /** An object's URL, absolute because clients follow it unchanged. @param path such as `ipam/vrfs` */
 export function urlOf({ api }: Context, path: string, id: number): string {
   return `${api}/${path}/${id}/`
-}
-
-/** False during an upgrade, while the cluster cannot yet store an aggregate's own fields or which field set a site. */
-export function storesNetboxFields({ call }: Context): boolean {
-  return call.app.commandVersion() >= READ_BACK_VERSION
 }

@@ -130,9 +130,7 @@ const updateWebhook = defineRoute({
       requireAccessForResend(call, requireWebhook(call))
     }
     const resend = body.resend_missed ? { resendMissed: true } : {}
-    const isConditional = call.header('if-match') !== undefined
-    if (isConditional) await call.awaitLinearizableRead()
-    const condition = isConditional ? revisionCondition(call, requireWebhook(call)) : {}
+    const condition = revisionCondition(call)
     const command = { type: 'webhook.update', id, set, ...resend, ...condition } as const
     const { result, headers } = await submit(call, command, body)
     const { webhook } = expectResult(result, 'webhook')

@@ -233,7 +233,7 @@ export class AddressPlanner {
     holder: Holder | undefined,
   ): Verdict {
     if (holder?.kind === 'allocation') {
-      const isConflict = this.merger.source?.addressSuccession && !isFor(item, holder.allocation)
+      const isConflict = this.merger.source && !isFor(item, holder.allocation)
       return (isConflict ? refused : leftOut)(inUse(holder.allocation))
     }
     if (holder?.kind === 'hold') return refused(takenAs.hold)

@@ -72,7 +72,7 @@ export class RangeRows {
     if (holder?.kind === 'allocation' && isImportedLease(holder.allocation)) return plan()
     const mayBeRange = !holder && !named && !('known' in network && network.known.pool)
     // A source can follow a run, but not a named range.
-    const isFollowed = Boolean(this.merger.source?.addressSuccession)
+    const isFollowed = Boolean(this.merger.source)
     if (mayBeRange && !isFollowed && this.namedRanges.coversKept(vrf, asRange)) return plan()
     return item.own || item.type === 'address' ? null : rangeAround(holders, range, plan)
   }
@@ -100,7 +100,7 @@ export class RangeRows {
       )
     }
     const ownPieces = splitAroundHoles(range, this.#holes(vrf, item, range, network))
-    const cuts = this.merger.source?.addressSuccession
+    const cuts = this.merger.source
       ? ownPieces.map(piece => cutAroundOthers(this.networks, vrf, item, piece, network))
       : null
     const pieces = cuts?.flatMap(cut => cut.pieces) ?? ownPieces
@@ -189,7 +189,7 @@ export class RangeRows {
     const stored = source?.keepPiece(vrf, { family: first.family, ...range }, item)
     if (stored) return allocationVerdict(this.merger, site, stored, item)
     const verdict = this.#planNewPiece(row, vrf, item, range, network)
-    return source?.addressSuccession?.place(vrf, item, verdict) ?? verdict
+    return source?.addressSuccession.place(vrf, item, verdict) ?? verdict
   }
 
   #planNewPiece(

@@ -1,19 +1,6 @@
 // The part of a plan that only a source's run has: which entries the source may change, which are missing, and which
 // it removes.
-import {
-  type Allocation,
-  type Cidr,
-  cidrContains,
-  FOLLOW_VERSION,
-  formatAddress,
-  formatCidr,
-  holdersOf,
-  type ImportCommand,
-  isDhcpLease,
-  parseAddress,
-  type Reservation,
-  type Span,
-} from '../../../ledger/index.js'
+import { type Allocation, type Cidr, cidrContains, formatAddress, formatCidr, holdersOf, type ImportCommand, isDhcpLease, parseAddress, type Reservation, type Span } from '../../../ledger/index.js'
 import { type Clause, clause, type Sentence } from '../../clauses/clause.js'
 import { OTHER_ROWS_MAX } from '../../limits.js'
 import type { PackedRows } from '../../packed-rows.js'
@@ -42,9 +29,8 @@ type Mark = { readonly entry: SourceEntry; readonly command: ImportCommand; read
 type Fate = 'listed' | 'stays' | 'missing'
 
 export class SourcePlan {
-  /** Both are null until every node can run their steps. An entry is then known only by its place. */
-  readonly addressSuccession: AddressSuccession | null = null
-  readonly networkSuccession: NetworkSuccession | null = null
+  readonly addressSuccession: AddressSuccession
+  readonly networkSuccession: NetworkSuccession
   /** They may be in use, so those that are free get import reservations. */
   readonly refusedAddresses: KeptAddress[] = []
   readonly #listed: ListedPlaces
@@ -67,7 +53,6 @@ export class SourcePlan {
   ) {
     this.#listed = new ListedPlaces(networks, vrfs, fileRows)
     this.#unlisted = new UnlistedEntries(terms, networks, this.#listed, vpcs)
-    if (terms.version < FOLLOW_VERSION) return
     this.addressSuccession = new AddressSuccession(terms, networks, this.#listed)
     this.networkSuccession = new NetworkSuccession(networks, this.#listed, this.addressSuccession)
     networks.yieldsHold = held => held.sourceId === terms.id && !this.#listed.hasHolds
@@ -150,7 +135,7 @@ export class SourcePlan {
     const isHandedOver = this.#handedOver.size > 0 && this.#handedOver.has(keyOfEntry(entry))
     const isOwned = this.owns(entry.stored) && !isHandedOver
     const mayAdopt = !isOwned && this.terms.adopt && this.#mayAdopt(entry)
-    const why = this.addressSuccession?.whyTaken(entry, item, { isOwned, mayAdopt })
+    const why = this.addressSuccession.whyTaken(entry, item, { isOwned, mayAdopt })
     if (!why) return null
     const source = this.owns(entry.stored) ? null : this.terms.ownerNameOf(entry)
     return source === null ? [why] : [why, clause('row-of-source', { source })]
@@ -158,7 +143,7 @@ export class SourcePlan {
 
   /** The source's allocation that already is this piece of a range. */
   keepPiece(vrf: string, piece: Span, item: RangeItem): Allocation | null {
-    const entry = this.addressSuccession?.pieceAt(vrf, piece, item) ?? null
+    const entry = this.addressSuccession.pieceAt(vrf, piece, item)
     if (entry !== null) this.#clearMark(entry)
     return entry?.stored ?? null
   }
@@ -185,9 +170,9 @@ export class SourcePlan {
   *finish(): Generator<PlannedRow, Clause[]> {
     for (const { entry, command, why } of this.#marks.values())
       yield rowOf(entry, { result: 'change', reason: [why], step: { phase: 'source', command } })
-    this.networkSuccession?.finish()
-    yield* this.addressSuccession?.cleared.rows() ?? []
-    for (const rest of this.addressSuccession?.finish() ?? []) {
+    this.networkSuccession.finish()
+    yield* this.addressSuccession.cleared.rows()
+    for (const rest of this.addressSuccession.finish()) {
       const { family, first, last } = rest.stored
       const ends = { first: formatAddress(family, first), last: formatAddress(family, last) }
       yield this.#unlisted.restRow(rest, { type: 'source.remove-rest', vrf: rest.vrf, ...ends })
@@ -199,7 +184,7 @@ export class SourcePlan {
   /** Whether the network has entries that move or give way, and no listed network around it could take them. */
   #emptiesLater(entry: SourceEntry): boolean {
     const { kind, vrf, stored } = entry
-    if (kind !== 'network' || !this.addressSuccession?.hasEntryIn(vrf, spanOfEntry(entry)))
+    if (kind !== 'network' || !this.addressSuccession.hasEntryIn(vrf, spanOfEntry(entry)))
       return false
     const hasOuterRow = this.#listed
       .networksAt(vrf, stored)
@@ -239,9 +224,7 @@ export class SourcePlan {
   }
 
   #isSettled(entry: SourceEntry): boolean {
-    const isListed = this.addressSuccession
-      ? this.#listed.settle(entry) && !this.#isFormerHostAtRouter(entry)
-      : this.#listed.has(entry)
+    const isListed = this.#listed.settle(entry) && !this.#isFormerHostAtRouter(entry)
     return isListed || this.#protectsRefusedVpc(entry)
   }
 
@@ -261,9 +244,9 @@ export class SourcePlan {
       if (!this.#listed.mayBeLeftOut(entry) && this.terms.heirOf(entry) === null) free.push(entry)
       yield null
     }
-    if (this.networkSuccession) yield* this.networkSuccession.pair(free, isDue)
+    yield* this.networkSuccession.pair(free, isDue)
     // A line that was not read may still list a host at its old address.
-    if (this.addressSuccession && this.isComplete) yield* this.addressSuccession.pair(free, isDue)
+    if (this.isComplete) yield* this.addressSuccession.pair(free, isDue)
   }
 
   /** Finds the entries that rows without an address name. Their networks must stay too, so this precedes all decisions. */
@@ -274,11 +257,11 @@ export class SourcePlan {
     for (const entry of unsettled) {
       yield null
       const isResized = entry.kind === 'network' && this.networks.resized.has(entry.stored.id)
-      if (isResized || succession?.isMoving(entry) || succession?.isPinned(entry)) continue
+      if (isResized || succession.isMoving(entry) || succession.isPinned(entry)) continue
       const namedAt = this.#rowNaming(entry)
       if (namedAt === undefined) continue
       this.#namedEntries.set(namedAt, entry)
-      succession?.pin(entry)
+      succession.pin(entry)
       named.add(entry)
     }
     return named
@@ -294,22 +277,22 @@ export class SourcePlan {
     }
     const isCovered = kind !== 'network' && this.#listed.covers(vrf, spanOfEntry(entry))
     // The listing of another site may have the same host names, so a host that leaves an address counts as missing.
-    if (succession?.isMoving(entry)) return isCovered ? 'listed' : 'missing'
+    if (succession.isMoving(entry)) return isCovered ? 'listed' : 'missing'
     if (named.has(entry)) return 'stays'
-    if (succession?.isPinned(entry)) return isCovered ? 'listed' : 'stays'
+    if (succession.isPinned(entry)) return isCovered ? 'listed' : 'stays'
     const isHost = kind === 'allocation' && stored.kind === 'address'
-    if (succession && isHost && !succession.isReplaced(entry)) {
+    if (isHost && !succession.isReplaced(entry)) {
       this.#clearMark(entry)
       return 'listed'
     }
     if (!isCovered && this.#listed.mayBeLeftOut(entry)) return 'stays'
     if (this.#handOver(entry)) return 'stays'
     const isBlock = kind === 'allocation' && stored.kind === 'block'
-    if (kind !== 'network' && !isBlock && succession?.isInTheWay(entry)) {
+    if (kind !== 'network' && !isBlock && succession.isInTheWay(entry)) {
       succession.giveWay(entry)
       return 'listed'
     }
-    this.#unlisted.plan(entry, kind === 'network' ? succession?.whyNeeded(entry) : null)
+    this.#unlisted.plan(entry, kind === 'network' ? succession.whyNeeded(entry) : null)
     return 'missing'
   }
 

@@ -30,11 +30,9 @@ export type SourceTerms = {
   authorsOf(stored: Allocation): FieldAuthors
   /** The names that the VRF has had since the source's last run, other than its current one. */
   formerNamesOf(vrfId: number): readonly string[]
-  /** The cluster's command version. */
-  readonly version: number
   /** Records that a row matches an existing entry which the source does not own. It may be called repeatedly. */
   noteListed(entry: SourceEntry): void
-  /** The oldest other source whose last run listed the entry. It is always null before command version 21. */
+  /** The oldest other source whose last run listed the entry. */
   heirOf(entry: SourceEntry): { readonly id: number; readonly name: string } | null
   /** The name of the source that owns the entry, or null if none does. */
   ownerNameOf(entry: SourceEntry): string | null

@@ -1,14 +1,5 @@
 // Plans the entries of a source that its listing no longer has in any form: they become missing, or are removed.
-import {
-  type Cidr,
-  FOLLOW_VERSION,
-  formatCidr,
-  gatewayOf,
-  type ImportCommand,
-  networkRange,
-  rangesOverlap,
-  usableRange,
-} from '../../../ledger/index.js'
+import { type Cidr, formatCidr, gatewayOf, type ImportCommand, networkRange, rangesOverlap, usableRange } from '../../../ledger/index.js'
 import { timestamp } from '../../../lib/index.js'
 import { addressFrom } from '../../address-from.js'
 import { type Clause, clause } from '../../clauses/clause.js'
@@ -115,7 +106,7 @@ export class UnlistedEntries {
    */
   #obstructsOuter(entry: SourceEntry): boolean {
     const { kind, vrf, stored } = entry
-    if (kind !== 'network' || this.terms.version < FOLLOW_VERSION) return false
+    if (kind !== 'network') return false
     const outer = this.listed
       .networksAt(vrf, stored)
       .filter(({ cidr }) => cidr.prefixLength < stored.prefixLength)
@@ -142,7 +133,7 @@ export class UnlistedEntries {
   /** A gateway that is taken away stays reserved, so its address is protected until a row or a network takes it. */
   #keepingGateway({ kind, vrf, stored }: SourceEntry): Pick<Step, 'first'> {
     const gateway = kind === 'network' ? gatewayOf(stored) : null
-    if (gateway === null || this.terms.version < FOLLOW_VERSION) return {}
+    if (gateway === null) return {}
     if (!this.listed.covers(vrf, { family: stored.family, first: gateway, last: gateway }))
       return {}
     return { first: [gatewayRemoval(stored.id)] }

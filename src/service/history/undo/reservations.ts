@@ -1,14 +1,7 @@
 // Builds the steps that undo changes of reservations. One that has ended returns as a new reservation.
 
 import { randomUUID } from 'node:crypto'
-import {
-  type Command,
-  currentVrfId,
-  type Image,
-  type MentionedAs,
-  REVERSAL_VERSION,
-  type TransactionStep,
-} from '../../../ledger/index.js'
+import { type Command, currentVrfId, type Image, type MentionedAs, type TransactionStep } from '../../../ledger/index.js'
 import { because, type Why } from '../../../lib/index.js'
 import type { View } from '../../view.js'
 import { reservationChanges, reservedHostChanges } from './edits.js'
@@ -69,8 +62,6 @@ export function undoReservation(
 /** For the reservation of a CIDR, or one that lies in no network. */
 function undoPlacedReservation(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
   const { id, revision: ifRevision, after } = change
-  if (context.version < REVERSAL_VERSION)
-    return 'it reserves a range, or lies in no network: use /api/v1/reservations'
   if (after?.status === 'active')
     return [{ command: { type: 'reservation.cancel', id, ifRevision, reason: null }, frees: true }]
   const terms = termsOfReservation(after, context)
@@ -119,6 +110,6 @@ export function keepAgain(image: Image, networkId: number): TransactionStep {
 }
 
 /** Whether the reservation is for a single address, not a CIDR, and lies in a network. */
-export function isAddressInNetwork(reservation: Image | null): boolean {
+function isAddressInNetwork(reservation: Image | null): boolean {
   return typeof reservation?.network_id === 'number' && reservation.cidr === undefined
 }

@@ -1,15 +1,6 @@
 // Undoes a resize, move, split or merge by the opposite command, which takes the networks' contents back with it.
 
-import {
-  type Image,
-  type Merge,
-  mergeIn,
-  networkRange,
-  parseCidr,
-  REVERSAL_VERSION,
-  rangeContains,
-  type TransactionStep,
-} from '../../../ledger/index.js'
+import { type Image, type Merge, mergeIn, networkRange, parseCidr, rangeContains, type TransactionStep } from '../../../ledger/index.js'
 import { because, isFailure, type Reason, type Why } from '../../../lib/index.js'
 import type { Reads } from '../../../store/index.js'
 import { occupantPages } from '../../addresses/addresses.js'
@@ -46,21 +37,12 @@ const PLACE_FIELDS: ReadonlySet<string> = new Set([
  */
 export function undoReshaping(reads: Reads, changes: readonly NetChange[]): PartialPlan {
   const networks = changes.filter(({ entity }) => entity === 'network')
-  const canReverse = (reads.cluster()?.commandVersion ?? 1) >= REVERSAL_VERSION
-  const merge = canReverse ? mergeIn(networks) : null
+  const merge = mergeIn(networks)
   if (merge !== null) return undoMerge(changes, merge)
   const deleted = networks.find(({ before, after }) => before !== null && after === null)
   if (deleted !== undefined) throw notUndoable(whyNotRestored(deleted, networks))
   const reshaped = networks.filter(change => differs(change, 'cidr') || differs(change, 'vrf_id'))
-  if (reshaped.length === 0 && canReverse) return aroundCreations(changes)
-  if (reshaped.length === 0) {
-    const created = networks.find(({ before }) => before === null)?.after
-    if (created && changes.some(hasOnlyMoved))
-      throw notUndoable(
-        `${created.cidr} was created around addresses; delete it instead, and give them to its parent`,
-      )
-    return { steps: [], rest: changes }
-  }
+  if (reshaped.length === 0) return aroundCreations(changes)
   const parts = networks.filter(
     ({ before, after }) => before === null && reshaped.some(whole => contains(whole.before, after)),
   )

@@ -70,7 +70,6 @@ export function planRevision(
   const context = {
     userId,
     nowMs,
-    version: view.reads.cluster()?.commandVersion ?? 1,
     isFresh,
     restoresRights: isCallersChange || (rights?.permits('update') ?? true),
     ...lookups,

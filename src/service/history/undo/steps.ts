@@ -9,7 +9,7 @@ import type {
   Image,
   TransactionStep,
 } from '../../../ledger/index.js'
-import { ACTION_UNDO_VERSION, isGrantCut, REVERSAL_VERSION } from '../../../ledger/index.js'
+import { isGrantCut } from '../../../ledger/index.js'
 import { because, becauseIt, isMarkedHidden, routeValuesIn, type Why } from '../../../lib/index.js'
 import { createdKindOf, undoCreation } from './creations.js'
 import { undoDefinition } from './definitions.js'
@@ -24,7 +24,7 @@ import {
 } from './edits.js'
 import { undoGrant } from './grants.js'
 import { holdersIn, rejoins, releasesOf, undoHoldersAndEdit } from './holders.js'
-import { isAddressInNetwork, undoReservation } from './reservations.js'
+import { undoReservation } from './reservations.js'
 import { type NameOf, obstacleOf, undoRecord, undoZone } from './zones.js'
 
 /** The net effect of one log entry on one entity. */
@@ -51,8 +51,6 @@ export type UndoStep = {
 export type UndoContext = {
   readonly userId: number | null
   readonly nowMs: number
-  /** The cluster's command version. */
-  readonly version: number
   /** Whether the same caller made the change within the last few minutes. */
   readonly isFresh: boolean
   /** False if the caller depends on grants and undoes another's change: she must not bring back what that took away. */
@@ -69,7 +67,7 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
   if (wasMarkedByImport(change)) return 'an import changed its source or marks: undo that import'
   // The pool was only created to hold the request's number, and does no harm when it is empty.
   if (isNewHiddenPool(change)) return []
-  const reversal = reversalOf(change, context.version)
+  const reversal = reversalOf(change)
   if (reversal !== null) return [reversal]
   switch (change.entity) {
     case 'allocation':
@@ -94,10 +92,10 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
 }
 
 /** Whether a transaction step can undo the change; later changes may still prevent the undo. */
-export function mayBeUndone(change: Change, version: number): boolean {
+export function mayBeUndone(change: Change): boolean {
   const { entity, before, after } = change
   if (wasMarkedByImport(change)) return false
-  if (reversalOf({ ...change, id: change.entityId }, version) !== null) return true
+  if (reversalOf({ ...change, id: change.entityId }) !== null) return true
   if (entity === 'network' && changesFacet(change)) return false
   if (entity === 'network') return before !== null && after !== null
   if (entity === 'allocation' && leaseObstacleOf(before, after) !== null) return false
@@ -108,15 +106,14 @@ export function mayBeUndone(change: Change, version: number): boolean {
   if (entity === 'range') return !hasMoved({ before, after })
   if (entity === 'reservation' && before?.status === 'active' && after?.status === 'active')
     return Object.keys(reservationChanges(before, after)).length > 0
-  const isPlaced = isAddressInNetwork(after) || version >= REVERSAL_VERSION
-  if (entity !== 'reservation' || !isPlaced || after?.discovered) return false
+  if (entity !== 'reservation' || after?.discovered) return false
   return after?.status === 'active' || after?.status === 'cancelled'
 }
 
-/** The undos that consist of one step, and that need `REVERSAL_VERSION`. null for any other change. */
-function reversalOf(change: NetChange, version: number): UndoStep | null {
+/** The undos that consist of one step. null for any other change. */
+function reversalOf(change: NetChange): UndoStep | null {
   const { entity, action, before, after } = change
-  if (version < REVERSAL_VERSION || isVrfEdit(change)) return null
+  if (isVrfEdit(change)) return null
   const created = createdKindOf(change)
   if (created !== null) return undoCreation(change, created)
   if (entity === 'grant')
@@ -239,7 +236,7 @@ function undoNumber(change: NetChange, context: UndoContext): readonly UndoStep[
   const optionalFields = {
     ...(holder !== undefined && { holder: String(holder) }),
     ...(name !== null && { name }),
-    ...(context.version >= ACTION_UNDO_VERSION && { formerId: change.id }),
+    formerId: change.id,
     ...(tags !== undefined && { details: { title, tags, customFields } as DetailChanges }),
   }
   const command = { type: 'number.allocate', pool, value, ...fields, ...optionalFields } as const

@@ -1,10 +1,5 @@
 // Decides for which changes the history offers an undo. Later changes may still prevent that undo.
-import {
-  type Change,
-  isRestorableDeletion,
-  mergeIn,
-  REVERSAL_VERSION,
-} from '../../../ledger/index.js'
+import { type Change, isRestorableDeletion, mergeIn } from '../../../ledger/index.js'
 import { isOwnImport } from '../../access/ownership.js'
 import type { Access } from '../../access.js'
 import { visitInSlices } from '../../time-slicer.js'
@@ -83,7 +78,6 @@ export async function readUndoOffers(
   const deletions = changes.filter(isDeletion)
   const restorable = new Set<number>()
   const { store } = access.service.internal
-  const version = store.reads.cluster()?.commandVersion ?? 1
   const revisions = new Set(deletions.map(one => one.revision))
   // A revision can have thousands of changes, so this yields after each to let other requests run.
   function* examineRevisions(): Generator<null> {
@@ -93,15 +87,15 @@ export async function readUndoOffers(
         ofRevision.push(change)
         yield null
       }
-      const isMerge = version >= REVERSAL_VERSION && mergeIn(ofRevision) !== null
-      if (isMerge || isRestorableDeletion(ofRevision, version)) restorable.add(revision)
+      const isMerge = mergeIn(ofRevision) !== null
+      if (isMerge || isRestorableDeletion(ofRevision)) restorable.add(revision)
     }
   }
   await visitInSlices(access, examineRevisions(), () => {})
   return change =>
     isDeletion(change)
       ? restorable.has(change.revision)
-      : change.action === 'site.renamed' || mayBeUndone(change, version)
+      : change.action === 'site.renamed' || mayBeUndone(change)
 }
 
 function isDeletion({ action }: Change): boolean {

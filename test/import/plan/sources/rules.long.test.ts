@@ -138,24 +138,6 @@ t.test('a replaced host, range or network converges in one run', async t => {
   }
 })
 
-t.test(
-  'until the upgrade is final, a network that grows gets its gateway in the next run',
-  async t => {
-    const { runner } = await startRunner(t, 20)
-    const plan = (cidr: string) =>
-      `Subnet,Gateway,IP address,Hostname\n${cidr},192.168.0.1,,\n,,${WEB}`
-    await runner.run(plan('192.168.0.0/24'))
-    t.same(resultsOf(await runner.run(plan('192.168.0.0/23'), PRUNE_NOW)), [
-      'add network 192.168.0.0/23',
-      'add address 192.168.0.1',
-      'remove network 192.168.0.0/24',
-    ])
-    const next = await runner.run(plan('192.168.0.0/23'), PRUNE_NOW)
-    t.match(next.rows, [{ result: 'change', changes: [{ field: 'gateway', to: '192.168.0.1' }] }])
-    t.match(await runner.run(plan('192.168.0.0/23'), PRUNE_NOW), { import: null, differs: false })
-  },
-)
-
 t.test('a run without changes stores only its time, and a preview not even that', async t => {
   const { runner, gateway } = await startRunner(t)
   const source = () => gateway.store.reads.sources.byName('git')

@@ -227,12 +227,3 @@ t.test('the address of a lease that expires between two runs is not handed out',
   t.match(entry, { status: 'allocated', source: 'git', missing_since: String })
   t.notOk(entry.mac_address)
 })
-
-t.test('until the upgrade is final, a renumbered host is removed and added', async t => {
-  const { runner } = await startRunner(t, 20)
-  await runner.run(hosts(WEB, DB))
-  t.same(resultsOf(await follow(t, runner, hosts(WEB, '192.168.0.9,db-1'))), [
-    'add address 192.168.0.9',
-    'remove address 192.168.0.6',
-  ])
-})

@@ -3,7 +3,6 @@
 // itself after it has signed in with a password. Nothing is stored until then, so any node can serve each step.
 import { createHash } from 'node:crypto'
 import { type Static, Type } from '@sinclair/typebox'
-import { LOGIN_TOKEN_VERSION } from '../../../../ledger/index.js'
 import { callerOf, requireAccessToken } from '../../../access/authorize.js'
 import { ApiError } from '../../../answer/api-error.js'
 import { publicUrlOf } from '../../../answer/public-url.js'
@@ -86,8 +85,6 @@ const confirmLogin = defineRoute({
     const { user, principal } = callerOf(call)
     requireAccessToken(principal.kind)
     const { hint, hashHex } = join(body)
-    // Until an upgrade is final, the field cannot enter the log. The ledger then marks the token when it becomes final.
-    const version = call.app.commandVersion()
     const { headers } = await submit(
       call,
       {
@@ -98,7 +95,7 @@ const confirmLogin = defineRoute({
         hint,
         addresses: [],
         ...tokenExpiry(call.app, call.app.nowMs() + body.days * DAY_MS),
-        ...(version >= LOGIN_TOKEN_VERSION && { isLogin: true }),
+        isLogin: true,
       },
       body,
     )

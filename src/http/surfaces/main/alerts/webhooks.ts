@@ -147,7 +147,7 @@ const updateWebhook = defineRoute({
         id: current.id,
         set,
         ...resend,
-        ...revisionCondition(call, current),
+        ...revisionCondition(call),
       } as const
     }
     const { result, headers } = await submitOrReplay(call, plan, body)

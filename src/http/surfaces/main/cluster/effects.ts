@@ -1,7 +1,7 @@
 // /api/v1/effects: the switch for "effects", which are background work such as lease expiry, mail and webhooks. They
 // stay off after a restore until re-enabled. /api/v1/cluster/confirm-data ends the wait of automatic allocation.
 import { Type } from '@sinclair/typebox'
-import { type ClusterIdentity, RECOVERY_VERSION } from '../../../../ledger/index.js'
+import { type ClusterIdentity } from '../../../../ledger/index.js'
 import { view } from '../../../answer/view.js'
 import type { Call } from '../../../call.js'
 import { submit } from '../../../commands/submit.js'
@@ -54,10 +54,8 @@ const switchEffects = defineRoute({
   answers: { 200: { description: 'Done.', schema: Effects.schema } },
   handle: async (call, { body }) => {
     const { enabled } = body
-    const { effects, ...others } = await currentCluster(call)
+    const { effects: _, ...others } = await currentCluster(call)
     const answer = Effects.toJson(enabled ? others : { ...others, effects: 'off' })
-    const wouldConfirm = isHeldAndWaiting(others) && enabled === (effects !== 'off')
-    if (wouldConfirm) return { status: 200, body: answer }
     const { headers } = await submit(call, { type: 'effects.switch', on: enabled }, body)
     return { status: 200, body: answer, headers }
   },
@@ -74,28 +72,14 @@ const confirmData = defineRoute({
   permission: 'admin',
   answers: { 200: { description: 'Done.', schema: Effects.schema } },
   handle: async call => {
-    const cluster = await currentCluster(call)
-    const { isUnconfirmed, ...others } = cluster
-    const body = Effects.toJson(others)
-    const isHeld = (cluster.commandVersion ?? 1) < RECOVERY_VERSION
-    if (isHeld && !isUnconfirmed) return { status: 200, body }
-    const command = isHeld
-      ? ({ type: 'effects.switch', on: cluster.effects !== 'off' } as const)
-      : ({ type: 'data.confirm' } as const)
-    const { headers } = await submit(call, command, null)
-    return { status: 200, body, headers }
+    const { isUnconfirmed: _, ...others } = await currentCluster(call)
+    const { headers } = await submit(call, { type: 'data.confirm' }, null)
+    return { status: 200, body: Effects.toJson(others), headers }
   },
 })
 
-type ClusterState = Switches & Pick<ClusterIdentity, 'commandVersion'>
-
-async function currentCluster(call: Call): Promise<ClusterState> {
+async function currentCluster(call: Call): Promise<Switches> {
   return (await call.awaitLinearizableRead()).reads.cluster() ?? {}
-}
-
-/** The ledger then takes a switch of effects that changes nothing for the confirmation. */
-function isHeldAndWaiting({ isUnconfirmed, commandVersion = 1 }: ClusterState): boolean {
-  return isUnconfirmed === true && commandVersion < RECOVERY_VERSION
 }
 
 export const effectsRoutes: readonly Route[] = [readEffects, switchEffects, confirmData]

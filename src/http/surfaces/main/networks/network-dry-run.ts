@@ -1,12 +1,7 @@
 // `dry_run`: answers what a command would do to networks, and submits nothing.
 
 import { Type } from '@sinclair/typebox'
-import {
-  type DeletionPreview,
-  type NetworkCommand,
-  type NetworkEffects,
-  REVERSAL_VERSION,
-} from '../../../../ledger/index.js'
+import { type DeletionPreview, type NetworkCommand, type NetworkEffects } from '../../../../ledger/index.js'
 import { dryRunOfNetworks, type Reads } from '../../../../service/index.js'
 import { listOf, noExtraFields } from '../../../answer/schema-parts.js'
 import { view } from '../../../answer/view.js'
@@ -78,10 +73,7 @@ export async function answerDryRun(
   write: () => Promise<unknown>,
 ): Promise<Answer> {
   const effects = await dryRunOfNetworks(call.access, command, write)
-  const isPlainDeletion = command.type === 'network.delete' && !command.toParent
-  const hasNoRegion = effects.deleted.every(({ region }) => region === null)
-  const isUndoable =
-    (isPlainDeletion || call.app.commandVersion() >= REVERSAL_VERSION) && hasNoRegion
+  const isUndoable = effects.deleted.every(({ region }) => region === null)
   const body = DryRun.toJson({ ...effects, isUndoable }, call.view.reads)
   if (command.type !== 'network.delete' || effects.impact) return { status: 200, body }
   return { status: 200, body, headers: takeWarningsAsHeader(call) }

@@ -1,13 +1,7 @@
 // /api/v1/networks/{id}/resize, split, merge and move: reshapes a network in use while keeping its allocations.
 
 import { type TObject, type TProperties, Type } from '@sinclair/typebox'
-import {
-  type CarriedKind,
-  carriedKinds,
-  type ReshapeCommand,
-  SPLIT_PARTS_MAX,
-  ZONES_FOLLOW_VERSION,
-} from '../../../../ledger/index.js'
+import { type CarriedKind, carriedKinds, type ReshapeCommand, SPLIT_PARTS_MAX } from '../../../../ledger/index.js'
 import {
   enumSchemaOf,
   listOf,
@@ -177,9 +171,7 @@ async function submitReshape(
   commandOf: (target: TargetNetwork) => ReshapeCommand,
 ): Promise<Answer> {
   const { carry = [] } = body
-  // Until an upgrade is final, zones never follow by default.
-  const version = call.app.commandVersion()
-  const leavesZones = body.leave_zones === true && version >= ZONES_FOLLOW_VERSION
+  const leavesZones = body.leave_zones === true
   const command = {
     ...commandOf(await targetOf(call)),
     ...(carry.length > 0 && { carry }),

@@ -11,11 +11,7 @@ import {
 } from '../../../../service/index.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
-import {
-  createNumberPoolCommand,
-  updatePoolCommand,
-  withContentsField,
-} from '../../../commands/number-commands.js'
+import { createNumberPoolCommand, updatePoolCommand } from '../../../commands/number-commands.js'
 import { submit } from '../../../commands/submit.js'
 import { answerList, inMemoryList, pageParameters } from '../../../lists/lists.js'
 import { searchableText, searchParameter, searchWords } from '../../../lists/text-search.js'
@@ -213,7 +209,7 @@ const deletePool = defineRoute({
   handle: async (call, { query }) => {
     const name = poolNameOf(call, 'number')
     const ifRevision = ifMatchRevision(call)
-    const contents = withContentsField(call, query.with_contents === true)
+    const contents = query.with_contents ? ({ withContents: true } as const) : {}
     const command = { type: 'number-pool.delete' as const, name, ifRevision, ...contents }
     const { headers } = await submit(call, command, null)
     return { status: 204, body: null, headers }

@@ -25,7 +25,7 @@ import { newCustomFields } from '../../../commands/address-facts.js'
 import { expectNetwork } from '../../../commands/submit.js'
 import { mergeBuiltInFields } from '../built-in-fields.js'
 import { cidrField, cidrSortKey, familyField, prefixFilter, presentFamily } from '../cidr-fields.js'
-import { type Context, storesNetboxFields } from '../context.js'
+import type { Context } from '../context.js'
 import { notFound, WrongFields, WrongValue } from '../errors.js'
 import { familyFilter } from '../lists/field-filters.js'
 import { eachValue } from '../lists/filter-values.js'
@@ -106,7 +106,7 @@ export const aggregateKind = defineKind({
     const { exact } = context.reads.surroundings(DEFAULT_VRF_ID, prefix, 0)
     if (exact !== null && isAggregate(exact))
       throw new WrongFields({ prefix: [`Duplicate aggregate: ${cidr}`] })
-    if (exact !== null) return updateCommand(exact, input, context)
+    if (exact !== null) return updateCommand(exact, input)
     const customFields = { ...newCustomFields(customFieldsFromInput(input)), ...aggregateMarker }
     const fields = { vrf: 'default', cidr, description: input.description || null }
     const subnet = { gateway: null, vlanId: null, location: null, customFields }
@@ -118,7 +118,7 @@ export const aggregateKind = defineKind({
       throw new WrongFields({
         prefix: ['The prefix cannot be changed; delete this aggregate and create another.'],
       })
-    return [updateCommand(context.reads.network(network.id) as Network, input, context)]
+    return [updateCommand(context.reads.network(network.id) as Network, input)]
   },
   remove: (id, ifRevision, context) => {
     const network = context.reads.network(id)
@@ -148,11 +148,11 @@ function asAggregate(network: Network): Network {
   return { ...network, description, tags: [...tags, ...rir], subnet: { ...unset, customFields } }
 }
 
-function updateCommand(network: Network, input: Input, context: Context): Command {
+function updateCommand(network: Network, input: Input): Command {
   const { id, revision: ifRevision } = network
   const hasPrefixFields =
     network.aggregate !== undefined || !isMadeAsAggregate(network.subnet?.customFields)
-  if (!hasPrefixFields || !storesNetboxFields(context)) return sharedUpdateCommand(network, input)
+  if (!hasPrefixFields) return sharedUpdateCommand(network, input)
   const old = isAggregate(network) ? aggregateOf(network) : NO_AGGREGATE_FIELDS
   const tags = tagsAfter(network.tags, {}, { rir: input.rir })
   const set = { aggregate: aggregateText(fieldsAfter(old, input)), ...(tags && { tags }) }

@@ -4,7 +4,7 @@
 import type { Network } from '../../../../ledger/index.js'
 import { tagValue } from '../../../../lib/index.js'
 import type { Body } from '../bodies.js'
-import { type Context, storesNetboxFields } from '../context.js'
+import type { Context } from '../context.js'
 
 type SiteInput = {
   readonly scope_id?: string | null | undefined
@@ -14,7 +14,7 @@ type SiteInput = {
 export function impliedScope(network: Network, body: Body, context: Context): Body {
   const site = tagValue(network.tags, 'site')
   if (site === null || body.site !== undefined) return {}
-  const isScope = network.scopeSite === site || !storesNetboxFields(context)
+  const isScope = network.scopeSite === site
   // A client that repeats the scope manages it from then on, whoever set the site.
   if (body.scope_id != null) return isScope ? {} : { scope_id: body.scope_id }
   const removesScope = body.scope_type === null || (isScope && body.scope_type === undefined)
@@ -25,10 +25,9 @@ export function impliedScope(network: Network, body: Body, context: Context): Bo
 export function scopeSiteAfter(
   old: Network | null,
   { scope_id: scope, site }: SiteInput,
-  context: Context,
 ): string | null | undefined {
   const namesSite = scope !== undefined || site !== undefined
-  if (!namesSite || !storesNetboxFields(context)) return undefined
+  if (!namesSite) return undefined
   const scopeSite = site == null ? (scope ?? null) : null
   return scopeSite === (old?.scopeSite ?? null) ? undefined : scopeSite
 }

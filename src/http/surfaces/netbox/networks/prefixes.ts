@@ -43,7 +43,7 @@ import {
   prefixFilter,
   presentFamily,
 } from '../cidr-fields.js'
-import { type Context, storesNetboxFields } from '../context.js'
+import type { Context } from '../context.js'
 import { WrongFields } from '../errors.js'
 import { choice, flag, presentChoice, readOnlyField } from '../fields.js'
 import { byStatus, familyFilter } from '../lists/field-filters.js'
@@ -160,12 +160,7 @@ export const prefixKind = defineKind({
   },
   create: createCommand,
   update: updateCommands,
-  remove: (id, ifRevision, context) => ({
-    type: 'network.delete',
-    id,
-    ifRevision,
-    ...(storesNetboxFields(context) && { keepsAggregate: true }),
-  }),
+  remove: (id, ifRevision) => ({ type: 'network.delete', id, ifRevision, keepsAggregate: true }),
   fromResult: expectNetwork,
   refusalErrors: refusal => {
     if (refusal.code === 'network-exists' || refusal.code === 'subnet-exists')
@@ -193,30 +188,24 @@ function prefixCount({ reads }: Context): number {
 }
 
 /** A network that is only an aggregate so far becomes the prefix too. @throws WrongFields */
-function createCommand(input: Input, context: Context): Command | readonly Command[] {
-  const { reads } = context
+function createCommand(input: Input, { reads }: Context): Command | readonly Command[] {
   const prefix = input.prefix as Cidr
   const { exact } = reads.surroundings(input.vrf?.id ?? DEFAULT_VRF_ID, prefix, 0)
   const old = exact?.subnet?.customFields
-  if (exact === null || !isMadeAsAggregate(old) || !sharesWithAggregate(exact, context))
-    return createPrefixCommand(input, { cidr: formatCidr(prefix) }, context)
+  if (exact === null || !isMadeAsAggregate(old) || !isAggregate(exact))
+    return createPrefixCommand(input, { cidr: formatCidr(prefix) })
   const inherited = Object.keys(aggregateOf(exact).customFields).map(name => [name, null])
   // What lies in the network inherits its tenant, and keeps it unless the request names another.
   const hasContents = Boolean(reads.nesting(exact.id)?.below || reads.figures(exact.id)?.allocated)
   const empty = { description: '', tags: [], ...(!hasContents && { tenant: null }) }
   const custom_fields = { ...Object.fromEntries(inherited), ...input.custom_fields }
-  return updateCommands(exact, { ...empty, ...input, custom_fields }, context)
-}
-
-function sharesWithAggregate(network: Network, context: Context): boolean {
-  return isAggregate(network) && storesNetboxFields(context)
+  return updateCommands(exact, { ...empty, ...input, custom_fields })
 }
 
 /** @param place a CIDR, or a parent and prefix length @throws WrongFields */
 export function createPrefixCommand(
   input: Input,
   place: Extract<Command, { type: 'network.create' }>['place'],
-  context: Context,
 ): Command {
   const create = {
     type: 'network.create',
@@ -230,13 +219,13 @@ export function createPrefixCommand(
   const set = { ...builtIn, customFields: newCustomFields(customFields) }
   const { allUsable = false, vlanClaimId, ...facts } = set
   const subnet = { gateway: null, vlanId: null, location: null, ...facts }
-  const scopeSite = scopeSiteAfter(null, input, context)
+  const scopeSite = scopeSiteAfter(null, input)
   const optional = { ...(vlanClaimId ? { vlanClaimId } : {}), ...(scopeSite ? { scopeSite } : {}) }
   return { ...create, allUsable, subnet, ...optional }
 }
 
 /** @throws WrongFields */
-function updateCommands(network: Network, input: Input, context: Context): readonly Command[] {
+function updateCommands(network: Network, input: Input): readonly Command[] {
   const { id, revision: ifRevision, tags } = network
   const { prefix, vrf, description } = input
   // Only the first command checks the revision, because it changes that revision.
@@ -250,7 +239,7 @@ function updateCommands(network: Network, input: Input, context: Context): reado
       ifRevision: commands.length > 0 ? null : ifRevision,
       vrf: vrf.name,
     })
-  const isShared = sharesWithAggregate(network, context)
+  const isShared = isAggregate(network)
   const isOnlyAggregate = isMadeAsAggregate(network.subnet?.customFields)
   if (isShared && !isOnlyAggregate && commands.length > 0)
     throw new WrongFields({
@@ -258,7 +247,7 @@ function updateCommands(network: Network, input: Input, context: Context): reado
         'Unlike in NetBox, a prefix cannot leave the aggregate with its CIDR: delete the aggregate first.',
       ],
     })
-  const scopeSite = scopeSiteAfter(network, input, context)
+  const scopeSite = scopeSiteAfter(network, input)
   const newTags = tagsAfter(tags, tagFieldsOf(input), { role: input.role })
   const set = {
     ...subnetChangesOf(network, input),

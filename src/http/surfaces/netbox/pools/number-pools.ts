@@ -5,7 +5,7 @@ import type { NumberKind, NumberPool, Result } from '../../../../ledger/index.js
 import { qualifiedPoolName, slugOf, storedFieldsOf, tagValue } from '../../../../lib/index.js'
 import { expectResult } from '../../../../service/index.js'
 import { isSlug } from '../../../commands/catalogue-entries.js'
-import { poolChangesOf, withContentsField } from '../../../commands/number-commands.js'
+import { poolChangesOf } from '../../../commands/number-commands.js'
 import type { Context } from '../context.js'
 import { changedDetails, userDetails } from '../details.js'
 import { notFound, WrongFields } from '../errors.js'
@@ -137,7 +137,7 @@ export function definePoolKind(objects: PoolKindOptions): AnyKind {
         name: pool.name,
         ifRevision: ifRevision ?? pool.revision,
         unlessUsed: true,
-        ...withContentsField(context.call, withContents),
+        ...(withContents && { withContents }),
       }
     },
     fromResult: (result: Result) => expectResult(result, 'number-pool').pool,

@@ -1,13 +1,5 @@
 // Packs the groups of an undo into as few commands as the ledger's limits allow, and traces refusals back to them.
-import {
-  ACTION_UNDO_VERSION,
-  CHANGE_BYTES_MAX,
-  type Command,
-  type Refusal,
-  TRANSACTION_ROWS_MAX,
-  TRANSACTION_STEPS_MAX,
-} from '../../../../ledger/index.js'
-import type { View } from '../../../view.js'
+import { CHANGE_BYTES_MAX, type Command, type Refusal, TRANSACTION_ROWS_MAX, TRANSACTION_STEPS_MAX } from '../../../../ledger/index.js'
 import { type Conflict, type Group, type GroupStep, mainChangeOf } from './action-plan.js'
 
 /** These leave room for what an undo records besides the reverse of each change, such as returned grants. */
@@ -23,8 +15,7 @@ export type Part = {
 }
 
 /** @param groups latest first @returns the parts in the order in which they must be applied */
-export function partsOf({ reads }: View, groups: readonly Group[]): Part[] {
-  const version = reads.cluster()?.commandVersion ?? 1
+export function partsOf(groups: readonly Group[]): Part[] {
   const batches: Group[][] = []
   let room = { steps: 0, rows: 0, bytes: 0 }
   for (const group of groups) {
@@ -40,10 +31,10 @@ export function partsOf({ reads }: View, groups: readonly Group[]): Part[] {
     const stepsLeft = group.command === undefined ? room.steps - steps : 0
     room = { steps: stepsLeft, rows: room.rows - rows, bytes: room.bytes - bytes }
   }
-  return batches.map(batch => partOf(batch, version))
+  return batches.map(partOf)
 }
 
-function partOf(groups: readonly Group[], version: number): Part {
+function partOf(groups: readonly Group[]): Part {
   const own = groups[0]?.command
   if (own !== undefined) return { command: own, groups, steps: [] }
   const steps = groups
@@ -54,8 +45,7 @@ function partOf(groups: readonly Group[], version: number): Part {
     type: 'transaction',
     steps: steps.map(step => step.command),
     undoes: stepRevisions[0] ?? 0,
-    // Until an upgrade is final, every action is one revision, and a refusal names only one step.
-    ...(version >= ACTION_UNDO_VERSION && { stepRevisions }),
+    stepRevisions,
   }
   return { command, groups, steps }
 }

@@ -84,7 +84,7 @@ async function findConflicts(
   keepsWarnings: boolean,
 ): Promise<boolean> {
   for (let check = 0; check < CHECKS_MAX; check++) {
-    const parts = partsOf(access.service.internal.store, groups.filter(isFree))
+    const parts = partsOf(groups.filter(isFree))
     const commands = parts.map(({ command }) => command)
     const { refusals, warnings } = await refusalsOfSequence(access, commands)
     if (refusals.every(one => one === null)) {
@@ -112,7 +112,7 @@ async function apply(
   groups: readonly Group[],
   submit: NonNullable<UndoRequest['submit']>,
 ): Promise<UndoReport> {
-  const parts = partsOf(access.service.internal.store, groups.filter(isFree))
+  const parts = partsOf(groups.filter(isFree))
   const undone: Group[] = []
   for (const part of parts) {
     try {
