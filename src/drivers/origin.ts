@@ -2,7 +2,7 @@
 // can have two configurations. An address's `holder_origin` says so, and keeps a driver from freeing or using another's.
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { type Api, RefusedError } from '../client/index.js'
+import type { Api } from '../client/index.js'
 
 /** The digest of nothing. */
 export const UNKNOWN = '-'
@@ -65,24 +65,9 @@ export function isForeign({ holder_origin: stored = '' }: OriginField, origin: O
     .some((part, position) => isKnown(part) && isKnown(own[position]) && part !== own[position])
 }
 
-/** Sends a request that allocates, with the origin as `MACHINE/PRODUCT/CONFIGURATION` if the node knows that field. */
-export async function allocateWithOrigin<Answer>(
-  origin: Origin,
-  send: (field: OriginField) => Promise<Answer>,
-): Promise<Answer> {
-  try {
-    return await send({ holder_origin: partsOf(origin).join('/') })
-  } catch (error) {
-    if (!isUnknownFieldError(error)) throw error
-    return send({})
-  }
-}
-
-/** From a node of the previous release. */
-function isUnknownFieldError(error: unknown): boolean {
-  if (!(error instanceof RefusedError) || error.status !== 400) return false
-  const { field } = (error.body ?? {}) as { readonly field?: string }
-  return field?.endsWith('holder_origin') === true
+/** The field of a request that allocates, with the origin as `MACHINE/PRODUCT/CONFIGURATION`. */
+export function originField(origin: Origin): OriginField {
+  return { holder_origin: partsOf(origin).join('/') }
 }
 
 /** @param remedy how this driver's hosts get names of their own @throws if two machines would use the address */

@@ -24,10 +24,8 @@ const VIEW_REQUEST = 3
 const VIEW_RESPONSE = 4
 /** Limit on pending requests. Only operators trigger them, so there are few. */
 const PENDING_REQUESTS_MAX = 1_000
-/** A leader of 1.6.0 answers a probe with only this many fields. */
-const FIELDS_MIN = 7
-/** Sent as the body of a request, because a leader of 1.6.0 cuts its response to that many fields. */
-const FIELDS = 8
+/** A view has at least this many fields. A later release may add more. */
+const FIELDS_MIN = 8
 /** Asks the leader to append an empty entry. */
 const PROBE = 'probe'
 const STATES = ['probe', 'replicate', 'snapshot'] as const
@@ -129,7 +127,7 @@ export class LeaderViewExchange {
         VIEW_REQUEST,
         this.#options.sessionStart,
         id,
-        request.probesDisks ? PROBE : FIELDS,
+        request.probesDisks ? PROBE : null,
       ]),
     )
   }

@@ -1,5 +1,5 @@
 // Which machines count as the same one.
-import { allocateWithOrigin, isForeign, type Machine } from '../../src/drivers/origin.js'
+import { originField, isForeign, type Machine } from '../../src/drivers/origin.js'
 import { t } from '../support/tap.js'
 
 const original = { id: 'a1', productUuid: '564d1122-3344-5566-7788-99aabbccddee' }
@@ -16,7 +16,7 @@ const cases: readonly [name: string, machine: Machine, isOther: boolean][] = [
 ]
 
 t.test('an address is foreign only if a part that both sides know differs', async t => {
-  const stored = await allocateWithOrigin({ machine: original }, async field => field)
+  const stored = originField({ machine: original })
   for (const [name, machine, isOther] of cases)
     t.equal(isForeign(stored, { machine }), isOther, name)
   t.notOk(isForeign({}, { machine: original }), 'an address without an origin')

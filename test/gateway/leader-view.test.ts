@@ -1,8 +1,6 @@
-// Tests that the request for the leader's view of the cluster works between older and newer program versions.
+// Tests the request for the leader's view of the cluster.
 
-import { packr, unpackFrame } from '../../src/gateway/frame-fields.js'
 import { LeaderViewExchange } from '../../src/gateway/leader-view.js'
-import { canStore } from '../../src/lib/index.js'
 import type { Raft, RaftStatus, RoleStatus } from '../../src/raft/index.js'
 import { SimClock, settle } from '../support/sim-clock.js'
 import { t } from '../support/tap.js'
@@ -38,20 +36,6 @@ for (const probesDisks of [false, true])
     follower.onFrame(1, responses[0] as Uint8Array)
     t.match(await view, { leaderId: 1, progress: [stalledPeer], clocksAheadMs: 1_500 })
   })
-
-t.test('what an older leader does not measure is unknown, and counts for the node', async t => {
-  const requests: Uint8Array[] = []
-  const follower = node('follower', requests)
-  const view = follower.ask(1_000, { probesDisks: true })
-  const request = unpackFrame(requests[0] as Uint8Array)
-  t.equal(request?.length, 4, 'an older leader can read the request')
-  const body = [1, 3, 5, [1, 2], [], [], [[2, 1, 5, true]]]
-  follower.onFrame(1, packr.pack([4, request?.[1], request?.[2], body]))
-  const { progress, clocksAheadMs } = await view
-  t.equal(clocksAheadMs, null, 'a leader of 1.6.0 answers a probe with seven fields')
-  t.strictSame(progress, [{ ...peer, nodeId: 2 }])
-  t.ok(canStore(progress[0]))
-})
 
 t.test('a new leader is asked without waiting for the time to resend', async t => {
   const requests: Uint8Array[] = []

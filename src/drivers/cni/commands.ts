@@ -10,7 +10,7 @@ import {
   withPrefixLength,
 } from '../cluster.js'
 import {
-  allocateWithOrigin,
+  originField,
   isForeign,
   type Machine,
   type Origin,
@@ -55,15 +55,14 @@ export async function add(calls: Calls, configuration: Configuration): Promise<o
       `ipam-cni: warning: ${name} names no cluster, so it cannot start while a pod of that name runs in another cluster: set ipam.cluster\n`,
     )
   const places = await findPlaces(calls, ipam)
-  const allocate = (field: Pick<Api.AllocateStep, 'holder_origin'> = {}) => {
-    const steps = places.map((place, position) => ({
-      allocate: { ...placeFields(place, wanted[position]), ...details, ...field },
-    }))
-    return calls.call({ method: 'POST', path: '/api/v1/transactions', body: { steps } })
-  }
   // A sticky address moves between machines.
   const origin = ipam.sticky ? null : originOf(configuration)
-  const { results } = await (origin === null ? allocate() : allocateWithOrigin(origin, allocate))
+  const field = origin === null ? {} : originField(origin)
+  const steps = places.map((place, position) => ({
+    allocate: { ...placeFields(place, wanted[position]), ...details, ...field },
+  }))
+  const body = { steps }
+  const { results } = await calls.call({ method: 'POST', path: '/api/v1/transactions', body })
   if (isContested) await beginUse(calls, ipam, results as readonly Api.Allocation[])
   const ips = places.map(({ network }, position) => {
     const allocation = results[position] as Api.Allocation

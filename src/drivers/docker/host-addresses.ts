@@ -9,7 +9,7 @@ import {
   requireInNetwork,
   withPrefixLength,
 } from '../cluster.js'
-import { allocateWithOrigin, isForeign, type Origin, requireOwnMachine } from '../origin.js'
+import { originField, isForeign, type Origin, requireOwnMachine } from '../origin.js'
 import { type Endpoint, readEndpoints } from './engine.js'
 import type { Pool } from './pools.js'
 
@@ -61,10 +61,9 @@ export class HostAddresses {
       ...(ip !== '' && { ip }),
       holder: name,
       ...(mac !== '' && { mac_address: mac }),
+      ...originField(this.#origin),
     }
-    const allocation = await allocateWithOrigin(this.#origin, field =>
-      calls.call({ method: 'POST', path: '/api/v1/allocations', body: { ...body, ...field } }),
-    )
+    const allocation = await calls.call({ method: 'POST', path: '/api/v1/allocations', body })
     const remedy = 'give each host its own IPAM_HOST_NAME'
     requireOwnMachine(allocation, this.#origin, { holder: name, remedy })
     requireInNetwork(name, allocation.ip, pool.cidr)

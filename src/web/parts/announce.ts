@@ -4,7 +4,7 @@ import type { Action } from '../api/action'
 import { call } from '../api/call'
 import { withdrawWarnings } from '../api/warnings'
 import { t } from '../ui/i18n'
-import { showNoticeInTwoSteps, type Undo } from '../ui/Notice'
+import { showNotice, showNoticeInTwoSteps, type Undo } from '../ui/Notice'
 import { undoAction } from '../undo/undo-action'
 
 /** A notice has closed by then, so its question to the node is not repeated any longer. */
@@ -15,14 +15,11 @@ const PATIENCE_MS = 10_000
  * @param onUndone runs after the action has been undone
  */
 export function announce(action: Action, text: string, onUndone?: () => void): void {
-  const signal = AbortSignal.timeout(PATIENCE_MS)
   if (action.revisions.length === 0) {
-    const final = knowsActions(signal).then(isCertain => ({
-      text: isCertain ? t('nothingToChange') : text,
-    }))
-    return void showNoticeInTwoSteps(null, final)
+    showNotice(t('nothingToChange'))
+    return
   }
-  const final = canUndo(action, signal).then(
+  const final = canUndo(action, AbortSignal.timeout(PATIENCE_MS)).then(
     isPossible => ({ text, undo: isPossible ? undoOf(action, onUndone) : undefined }),
     () => ({ text }),
   )
@@ -38,15 +35,7 @@ export function useUndo(action: Action, onUndone?: () => void): Undo | undefined
   return isPossible ? undoOf(action, onUndone) : undefined
 }
 
-/** After a rollback, an open console talks to a node that knows no actions, and so never reports a change. */
-function knowsActions(signal: AbortSignal): Promise<boolean> {
-  return call({ method: 'GET', path: '/api/v1/actions', query: { limit: 1 } }, { signal }).then(
-    () => true,
-    () => false,
-  )
-}
-
-/** Until a rolling upgrade is complete, requests are not joined, so an undo would take back only one of them. */
+/** The node does not join requests that are more than an hour apart, and an undo would then take back only some of them. */
 async function canUndo({ revisions }: Action, signal: AbortSignal): Promise<boolean> {
   const ends = new Set([...revisions.slice(0, 1), ...revisions.slice(-1)])
   const read = (revision: number) =>

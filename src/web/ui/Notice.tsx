@@ -18,7 +18,7 @@ export const showError = (text: string): void => current.set({ text, isError: tr
 
 /** Shows `early` at once, and replaces it with `final` unless it has been closed or replaced by then. */
 export async function showNoticeInTwoSteps(
-  early: Message | null,
+  early: Message,
   final: Promise<Message>,
 ): Promise<void> {
   current.set(early)

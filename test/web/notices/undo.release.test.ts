@@ -75,7 +75,7 @@ t.test('the Undo of a notice', { skip: noBrowser }, async t => {
     }))
     await world.post('api/v1/transactions', { steps })
     await world.post('api/v1/transactions', { steps })
-    // A cluster ignores the id until its rolling upgrade is complete.
+    // Without the id, the requests stay apart, as they do after a pause of more than an hour.
     await page.route(/\/api\/v1\/transactions$/, route => {
       const { 'ipam-action-id': _, ...headers } = route.request().headers()
       return route.continue({ headers })

@@ -33,9 +33,8 @@ const REPEATABLE = ['--network', '--ip', '--family', '--network-tags', '--tags',
 type Flags = DryRunOptions & { readonly shared?: true; readonly force?: true }
 type Options = PlaceOptions & HostOptions & ExpiryOptions & HolderOptions & Flags
 
-/** A node of 1.6.0 checks the request, but does not say which addresses it would choose. */
 type Planned = {
-  readonly allocations?: readonly (Pick<Api.Allocation, 'ip' | 'end_ip'> & {
+  readonly allocations: readonly (Pick<Api.Allocation, 'ip' | 'end_ip'> & {
     readonly repeated: boolean
   })[]
 }
@@ -121,12 +120,12 @@ async function previewOf(client: Client, bodies: readonly Api.NewAllocation[]): 
   const request: ApiRequest =
     bodies.length > 1 ? transactionOf(bodies) : { method: 'POST', path: PATH, body: bodies[0] }
   const { allocations } = await client.preview<Planned>(request).catch(throwWithFamily)
-  const lines = allocations?.map(row =>
+  const lines = allocations.map(row =>
     row.repeated
       ? `${bodies[0]?.holder} already has ${addressesOf(row)}.`
       : `This would allocate ${addressesOf(row)}.`,
   )
-  return { answer: { allocations }, lines: lines ?? ['The allocation would succeed.'] }
+  return { answer: { allocations }, lines }
 }
 
 function transactionOf(bodies: readonly Api.NewAllocation[]): ApiRequest {

@@ -34,8 +34,7 @@ type Options = TargetOptions & BothOptions & { readonly force?: true }
 /** `name` is what the user calls the address. */
 type Move = { readonly name: string; readonly host: Api.Allocation; readonly target: Target }
 
-/** A node of 1.6.0 checks the request, but does not say which addresses it would choose. */
-type Planned = { readonly moves?: readonly { readonly to: string }[] }
+type Planned = { readonly moves: readonly { readonly to: string }[] }
 
 export function moveCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('move'))
@@ -203,7 +202,7 @@ async function previewOf(
     .catch(error => throwExplained(error, moves))
   const lines = moves.map(({ host }, index) => {
     const subject = host.hostname ? `${formatCell(host.hostname)} from ${host.ip}` : host.ip
-    return `This would move ${subject} to ${planned?.[index]?.to ?? 'its new address'}${vrfText(options)}.`
+    return `This would move ${subject} to ${planned[index]?.to}${vrfText(options)}.`
   })
   return { answer: { moves: planned }, lines }
 }

@@ -45,9 +45,5 @@ ${OFF}`,
 
 function describe({ enabled, data_confirmed: isConfirmed }: Api.Effects): string {
   const state = enabled ? 'Background jobs are on: leases expire, and history is pruned.' : OFF
-  // A node of an earlier release does not send the field.
-  return isConfirmed === false
-    ? `${state}
-${WAITING}`
-    : state
+  return isConfirmed ? state : `${state}\n${WAITING}`
 }

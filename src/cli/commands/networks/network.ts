@@ -12,12 +12,7 @@ import { type HolderOptions, take, withHolderOption } from '../addresses/holder.
 import { requireChange } from '../details.js'
 import { NETWORKS_PATH, withNetworkArgument } from './network-argument.js'
 import { copyCommand } from './network-copy.js'
-import {
-  LABELS,
-  type NetworkOptions,
-  networkFieldsOf,
-  withNetworkOptions,
-} from './network-fields.js'
+import { type NetworkOptions, networkFieldsOf, withNetworkOptions } from './network-fields.js'
 import { listCommand } from './network-list.js'
 import { type ParentOptions, parentFieldsOf, withParentOptions } from './network-parents.js'
 import { reshapeCommands } from './network-reshape.js'
@@ -84,15 +79,8 @@ function editCommand(io: ProcessIo): Command {
     const id = await resolveNetworkId(client, name, options.vrf)
     const findSite = async () => siteOf(await readNetwork(client, id))
     const body = requireChange(await networkFieldsOf(client, options, findSite))
-    const { tags } = options
-    // A cluster whose upgrade is not final would drop the tenant, site, role and status, which are stored as tags.
-    const before = tags === undefined ? null : await readNetwork(client, id)
-    for (const label of LABELS)
-      if (body[label] === undefined && !tags?.some(tag => tag.startsWith(`${label}=`)))
-        body[label] = before?.[label]
     const path = `${NETWORKS_PATH}/{id}` as const
-    const ifMatch = before?.revision
-    const answer = await client.call({ method: 'PATCH', path, params: { id }, body, ifMatch })
+    const answer = await client.call({ method: 'PATCH', path, params: { id }, body })
     await show(output, answer, network => `Network ${network.cidr} changed.`)
   })
 }
