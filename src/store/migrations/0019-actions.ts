@@ -1,5 +1,4 @@
 // Schema 19: which revisions form one action, and what the title of an import's action needs.
-import type { Reverse } from './reverse.js'
 
 export const actions0019 = `
 CREATE TABLE action_revisions (
@@ -13,17 +12,3 @@ CREATE INDEX action_revisions_by_undone ON action_revisions (undone_action) WHER
 ALTER TABLE imports ADD COLUMN row_count INTEGER;
 ALTER TABLE imports ADD COLUMN is_copy INTEGER NOT NULL DEFAULT 0;
 `
-
-/** The history keeps all its changes, and shows each revision as an action of its own. */
-export const actions0019Reverse: Reverse = {
-  sql: `
-ALTER TABLE imports DROP COLUMN is_copy;
-ALTER TABLE imports DROP COLUMN row_count;
-DROP TABLE action_revisions;
-`,
-  losses: {
-    'records of which revisions form one action': 'action_revisions',
-    "counts of imports' rows for the history": 'imports WHERE row_count IS NOT NULL',
-  },
-  copies: 1,
-}

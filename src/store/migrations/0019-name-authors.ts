@@ -1,5 +1,4 @@
 // Schema 19: finds the named hosts of a network by who chose their names, so that a change of a zone skips those of managers.
-import type { Reverse } from './reverse.js'
 
 /** The creator's id, or -1 for a lease or a host with a `namedBy`. For those two places, see `detailsToRaw`. */
 export const NAME_AUTHOR =
@@ -9,10 +8,3 @@ export const nameAuthors0019 = `
 CREATE INDEX claims_by_name_author ON claims (network_id, ${NAME_AUTHOR}, first)
   WHERE status = 0 AND name_key IS NOT NULL AND ${NAME_AUTHOR} IS NOT NULL;
 `
-
-export const nameAuthors0019Reverse: Reverse = {
-  sql: `
-DROP INDEX claims_by_name_author;
-`,
-  copies: 1,
-}

@@ -1,5 +1,4 @@
 // Schema 19: finds the records that name a host, such as MX and SRV, so that the loss of its name can be warned of.
-import type { Reverse } from './reverse.js'
 
 /** The codes of MX, SRV, PTR, NS, MB, AFSDB, RT, NAPTR, KX, SVCB and HTTPS. */
 export const NAMES_HOST = 'type IN (3, 4, 6, 7, 1007, 1018, 1021, 1035, 1036, 1064, 1065)'
@@ -13,10 +12,3 @@ export const RECORD_TARGET = `CASE WHEN type IN (1064, 1065) THEN ${SECOND_WORD}
 export const recordTargets0019 = `
 CREATE INDEX dns_records_by_target ON dns_records (${RECORD_TARGET}) WHERE ${NAMES_HOST};
 `
-
-export const recordTargets0019Reverse: Reverse = {
-  sql: `
-DROP INDEX dns_records_by_target;
-`,
-  copies: 1,
-}

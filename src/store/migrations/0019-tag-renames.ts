@@ -1,16 +1,7 @@
 // Schema 19: the renames of tag definitions, by which a restored object finds the current name of its tenant or site.
-import type { Reverse } from './reverse.js'
 
 export const tagRenames0019 = `
 CREATE TABLE tag_renames (
   id INTEGER PRIMARY KEY, time_ms INTEGER NOT NULL, old_names TEXT NOT NULL, new_names TEXT NOT NULL
 ) STRICT;
 `
-
-export const tagRenames0019Reverse: Reverse = {
-  sql: `
-DROP TABLE tag_renames;
-`,
-  losses: { 'records of renamed tag definitions': 'tag_renames' },
-  copies: 1,
-}

@@ -17,17 +17,14 @@ import { zoneKeys0017 } from './0017-zone-keys.js'
 import { siteChanges0018 } from './0018-site-changes.js'
 import { sources0018 } from './0018-sources.js'
 import { webhooks0018 } from './0018-webhooks.js'
-import { actions0019, actions0019Reverse } from './0019-actions.js'
-import { formerGateways0019Reverse } from './0019-former-gateways.js'
-import { holderOrigins0019Reverse } from './0019-holder-origins.js'
-import { holderRequests0019, holderRequests0019Reverse } from './0019-holder-requests.js'
-import { loginTokens0019, loginTokens0019Reverse } from './0019-login-tokens.js'
-import { nameAuthors0019, nameAuthors0019Reverse } from './0019-name-authors.js'
-import { netboxFields0019, netboxFields0019Reverse } from './0019-netbox-fields.js'
-import { recordTargets0019, recordTargets0019Reverse } from './0019-record-targets.js'
-import { sourceRuns0019, sourceRuns0019Reverse } from './0019-source-runs.js'
-import { tagRenames0019, tagRenames0019Reverse } from './0019-tag-renames.js'
-import { vniPools0019Reverse } from './0019-vni-pools.js'
+import { actions0019 } from './0019-actions.js'
+import { holderRequests0019 } from './0019-holder-requests.js'
+import { loginTokens0019 } from './0019-login-tokens.js'
+import { nameAuthors0019 } from './0019-name-authors.js'
+import { netboxFields0019 } from './0019-netbox-fields.js'
+import { recordTargets0019 } from './0019-record-targets.js'
+import { sourceRuns0019 } from './0019-source-runs.js'
+import { tagRenames0019 } from './0019-tag-renames.js'
 import type { Reverse } from './reverse.js'
 import { tables0001 } from './up-to-14/0001-tables.js'
 import { rowCounts0002 } from './up-to-14/0002-row-counts.js'
@@ -81,21 +78,7 @@ export const SCHEMA_VERSION = steps.length
  * The reverse migrations of each schema that is newer than the previous release's, in the order in which they run.
  * Every new schema needs an entry.
  */
-const reverses: Readonly<Record<number, readonly Reverse[]>> = {
-  19: [
-    recordTargets0019Reverse,
-    sourceRuns0019Reverse,
-    nameAuthors0019Reverse,
-    tagRenames0019Reverse,
-    actions0019Reverse,
-    holderOrigins0019Reverse,
-    netboxFields0019Reverse,
-    holderRequests0019Reverse,
-    formerGateways0019Reverse,
-    loginTokens0019Reverse,
-    vniPools0019Reverse,
-  ],
-}
+const reverses: Readonly<Record<number, readonly Reverse[]>> = {}
 
 /**
  * @param schema the target version; only tests pass an older one
