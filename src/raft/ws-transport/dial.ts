@@ -23,6 +23,7 @@ import {
 } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
 import { closeGracefully, type LinkContext, secureContextOf } from './link-context.js'
+import { plaintextPolicy } from './plaintext-policy.js'
 import { dialerTlsOptions, isWrongKeyError } from './secret-tls.js'
 
 export type DialTarget = PeerAddress & {
@@ -42,8 +43,8 @@ export type DialCallbacks = {
 type Encryption = 'certificates' | 'secret' | 'none'
 
 /**
- * Always tries TLS first. A release that cannot encrypt closes such a connection, and is then dialed in plaintext.
- * Nothing is remembered about a peer, so its upgrade or rollback takes effect with the next dial.
+ * Always tries TLS first. A release that cannot encrypt closes such a connection. It is then dialed in plaintext, but only
+ * to identify it and to refuse it.
  * @returns a function that cancels the dial without calling either callback
  * @throws SyntaxError if the address is invalid
  */
@@ -69,9 +70,9 @@ function dialWith(
   target: DialTarget,
   callbacks: DialCallbacks,
 ): () => void {
-  const { limits, clock, keys, plaintext } = context
+  const { limits, clock, keys } = context
   const isPlaintext = encryption === 'none'
-  const policy = isPlaintext ? plaintext.policy : context.policy
+  const policy = isPlaintext ? plaintextPolicy(context.policy) : context.policy
   const key = keys.main
   let isLookingUp = false
   const socket = openSocket(encryption, context, target, (hostname, options, done) => {
@@ -116,7 +117,7 @@ function dialWith(
   const onMessage = (data: Buffer, isBinary: boolean) => {
     if (isBinary) return fail('a frame came before the handshake was done', dialCause('not-raft'))
     if (settled) return
-    // Whatever has closed the encrypted connection must not make two nodes talk in plaintext that can both encrypt.
+    // Whatever has closed the encrypted connection must not make two nodes that can both encrypt identify themselves in plaintext.
     if (isPlaintext && offersEncryption(data.toString()))
       return fail('the encrypted connection was closed', dialCause('tls-blocked'))
     // Each of the peer's two messages renews the deadline. With TLS, a dial takes four round trips, and the peer may
@@ -132,9 +133,6 @@ function dialWith(
   }
   const proceed = (step: HandshakeStep): void => {
     if (step.type === 'done' && !keys.adopt(socket, key)) fail('the secret has changed')
-    const isPlaintextLink = isPlaintext && target.channel !== IDENTITY_CHANNEL
-    if (step.type === 'done' && isPlaintextLink && !plaintext.adopt(socket, step.peer))
-      fail('the upgrade has become final')
     if (settled) return
     if (step.type !== 'refused' && step.send !== null) socket.send(step.send)
     if (step.type === 'done') settle(() => callbacks.onOpen(socket, step.peer))

@@ -6,7 +6,6 @@ import type { TransportCounters } from './counters.js'
 import type { LinkLimits } from './limits.js'
 import type { LinkKeys } from './link-keys.js'
 import type { PeerPolicy } from './peer-policy.js'
-import type { PlaintextLinks } from './plaintext-links.js'
 import { makeNonce } from './proof.js'
 import type { RefusalLog } from './refusal-log.js'
 
@@ -19,7 +18,6 @@ export type LinkContext = {
   readonly limits: LinkLimits
   /** null if the node has no certificates, and encrypts with its secret instead. */
   readonly tls: PeerTls | null
-  readonly plaintext: PlaintextLinks
   readonly clock: Clock
   readonly random: Random
   readonly log: Log

@@ -14,6 +14,7 @@ import {
 } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
 import { closeGracefully, type LinkContext, type PeerTls, secureContextOf } from './link-context.js'
+import { plaintextPolicy } from './plaintext-policy.js'
 import { acceptorTlsOptions, isWrongKeyError } from './secret-tls.js'
 
 /** `port` 0 lets the system choose; `PeerListener.addresses` tells which. */
@@ -203,7 +204,7 @@ export class PeerListener {
   }
 
   #handshake(ws: WebSocket, socket: Socket): void {
-    const { limits, counters, keys, policy, plaintext } = this.#context
+    const { limits, counters, keys, policy } = this.#context
     let bytesLeft = limits.handshakeBytesMax
     const countBytes = (chunk: Buffer) => {
       bytesLeft -= chunk.byteLength
@@ -219,7 +220,7 @@ export class PeerListener {
       key: keys.main,
       alsoKey: keys.also,
       canEncrypt: true,
-      policy: isPlaintext ? plaintext.policy : policy,
+      policy: isPlaintext ? plaintextPolicy(policy) : policy,
     })
     const onMessage = (data: Buffer, isBinary: boolean) => {
       const step = handshake.receive(isBinary ? '' : data.toString())
@@ -238,8 +239,7 @@ export class PeerListener {
       bytesLeft = Number.POSITIVE_INFINITY
       socket.off('data', countBytes)
       this.#forgetUnauthenticated(socket)
-      const isAllowed = !isPlaintext || plaintext.adopt(ws, step.peer)
-      if (isAllowed && keys.adopt(ws, handshake.key))
+      if (keys.adopt(ws, handshake.key))
         this.#onAuthenticated(ws, step.peer, step.channel, socket)
       else ws.terminate()
     }

@@ -41,7 +41,7 @@ export function dialerTlsOptions(linkKey: Uint8Array): ConnectionOptions {
 }
 
 export function acceptorTlsOptions(
-  keys: LinkKeys,
+  keys: Pick<LinkKeys, 'accepted'>,
   onWrongSecret: (socket: TLSSocket) => void,
 ): TlsOptions {
   return {

@@ -20,7 +20,6 @@ import { type ListenAddress, PeerListener } from './listener.js'
 import { MESSAGES_CHANNEL, notingOutdated, OutgoingLink } from './outgoing-link.js'
 import type { PeerPolicy } from './peer-policy.js'
 import { newTraffic, type PeerTraffic } from './peer-traffic.js'
-import { PlaintextLinks } from './plaintext-links.js'
 import { RefusalLog } from './refusal-log.js'
 
 export type WsTransportOptions = LinkSecrets & {
@@ -82,7 +81,6 @@ export class WsTransport implements Transport {
       limits,
       keys: new LinkKeys(options),
       tls: options.tls ?? null,
-      plaintext: new PlaintextLinks(dependencies.policy),
       counters: newCounters(),
       refusals: new RefusalLog(limits, dependencies),
     }
@@ -207,7 +205,6 @@ export class WsTransport implements Transport {
   announce(): void {
     const identity = this.#context.policy.self()
     for (const link of [...this.#incoming.values()]) link.recheckPeer()
-    this.#context.plaintext.recheck()
     for (const { link } of this.#peers.values()) link.announce(identity)
   }
 

@@ -3,9 +3,7 @@ import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls'
 import type { Test } from 'tap'
-import type { WebSocket } from 'ws'
-import { type PeerRefusal, peerRefusal } from '../../../src/raft/ws-transport/peer-policy.js'
-import { ENCRYPTED_LINKS_VERSION } from '../../../src/raft/ws-transport/plaintext-links.js'
+import { peerRefusal } from '../../../src/raft/ws-transport/peer-policy.js'
 import { deriveLinkKey } from '../../../src/raft/ws-transport/proof.js'
 import { dialerTlsOptions } from '../../../src/raft/ws-transport/secret-tls.js'
 import { newAuthority } from '../../support/certificates.js'
@@ -14,6 +12,7 @@ import { dialFailureAt, HOST, isConnected, SECRET, startNode, until } from './li
 import { dialRaw, listenRaw } from './raw-peer.js'
 
 const TLS_HANDSHAKE_RECORD = 22
+const PLAINTEXT = { isPlaintext: true }
 const TOO_OLD = peerRefusal('program-too-old', 'start it with a newer program')
 
 async function portOf(t: Test, server: Server): Promise<number> {
@@ -74,15 +73,12 @@ t.test('the session key comes from an ephemeral key exchange as well', async t =
   t.ok(relay.seen().includes('\x00\x2d\x00\x02\x01\x01'))
 })
 
-t.test('a link opens with a round trip of 300 ms, also to a peer that cannot encrypt', async t => {
+t.test('a link opens with a round trip of 300 ms', async t => {
   const one = await startNode(t, { nodeId: 1 })
-  const ports = [(await startNode(t, { nodeId: 2 })).port(), await listenRaw(t, 3, () => {})]
-  const peers = ports.map(async (port, index) => {
-    const relay = await startRelay(t, port, { roundTripMs: 300 })
-    return { nodeId: index + 2, raftAddress: `${HOST}:${relay.port}` }
-  })
-  one.transport.setPeers(await Promise.all(peers))
-  await until(() => isConnected(one, 2) && isConnected(one, 3))
+  const two = await startNode(t, { nodeId: 2 })
+  const relay = await startRelay(t, two.port(), { roundTripMs: 300 })
+  one.transport.setPeers([{ nodeId: 2, raftAddress: `${HOST}:${relay.port}` }])
+  await until(() => isConnected(one, 2))
   t.equal(one.transport.counters.linksBroken, 0)
 })
 
@@ -107,32 +103,20 @@ t.test('a certificate does not stand in for the secret', async t => {
   t.equal(received, 0)
 })
 
-t.test('plaintext links end when the upgrade is final, and the status says why', async t => {
-  let refusal: PeerRefusal | null = null
-  const one = await startNode(t, { nodeId: 1, judge: () => refusal })
-  const sockets: WebSocket[] = []
-  const port = await listenRaw(t, 2, socket => sockets.push(socket))
-  const address = { nodeId: 2, raftAddress: `${HOST}:${port}` }
-  one.transport.setPeers([address])
-  await until(() => isConnected(one, 2))
-  const stream = await one.transport.openStream(2, 'snapshot')
-  sockets.push(stream, await dialRaw(t, one, 2))
-  await until(() => sockets.length === 4)
-
-  refusal = TOO_OLD
-  one.transport.announce()
-  await until(() => sockets.every(socket => socket.readyState === socket.CLOSED))
-  await until(() => one.transport.linkHealth[0]?.failure !== undefined)
+t.test('an outdated plaintext peer is told why it is refused, and can be identified', async t => {
+  const one = await startNode(t, { nodeId: 1, judge: () => TOO_OLD })
+  const port = await listenRaw(t, 2, () => {}, PLAINTEXT)
   const reason = 'node 2 is refused as a plaintext peer: start it with a newer program'
-  t.match(one.transport.linkHealth[0]?.failure, { code: 'program-too-old', reason })
-  await t.rejects(dialRaw(t, one, 2), { message: reason })
-  t.match(await one.transport.identify(address), { nodeId: 2 }, 'it can still be identified')
+  t.match(await dialFailureAt(one, port), { code: 'program-too-old', reason })
+  await t.rejects(dialRaw(t, one, 2, PLAINTEXT), { message: reason })
+  const address = { nodeId: 2, raftAddress: `${HOST}:${port}` }
+  t.match(await one.transport.identify(address), { nodeId: 2 })
 })
 
 t.test('a plaintext node of another cluster is still told so, in both directions', async t => {
   const one = await startNode(t, { nodeId: 1, judge: () => TOO_OLD })
-  await t.rejects(dialRaw(t, one, 2, { clusterId: 7 }), /node 2 belongs to cluster 7/)
-  const port = await listenRaw(t, 2, () => {}, { clusterId: 7 })
+  await t.rejects(dialRaw(t, one, 2, { ...PLAINTEXT, clusterId: 7 }), /node 2 belongs to cluster 7/)
+  const port = await listenRaw(t, 2, () => {}, { ...PLAINTEXT, clusterId: 7 })
   t.match(await dialFailureAt(one, port), { code: 'wrong-cluster' })
   t.match(one.refused, [
     { by: 'us', refusal: { code: 'wrong-cluster' } },
@@ -146,15 +130,14 @@ t.test('the status keeps the refusal of a plaintext peer that has exited since',
   const port = stopped.port()
   await stopped.transport.close()
   t.match(await dialFailureAt(one, port), { code: 'refused' })
-  await t.rejects(dialRaw(t, one, 2))
+  await t.rejects(dialRaw(t, one, 2, PLAINTEXT))
   t.match(one.transport.linkHealth[0]?.failure, { reason: /refused as a plaintext peer/ })
 })
 
-t.test('a program that should be able to encrypt gets no plaintext link', async t => {
+t.test('a peer that the policy accepts still gets no plaintext link', async t => {
   const one = await startNode(t, { nodeId: 1 })
-  const identity = { commandVersion: ENCRYPTED_LINKS_VERSION }
-  await t.rejects(dialRaw(t, one, 2, identity), /refused as a plaintext peer/)
-  const port = await listenRaw(t, 2, () => {}, identity)
+  await t.rejects(dialRaw(t, one, 2, PLAINTEXT), /refused as a plaintext peer/)
+  const port = await listenRaw(t, 2, () => {}, PLAINTEXT)
   t.match(await dialFailureAt(one, port), { code: 'plaintext' })
   t.same(one.accepted, [])
 })

@@ -1,5 +1,6 @@
-// Peers on a bare, unencrypted WebSocket that complete the handshake, so that a test can then make them misbehave.
+// Peers on a bare WebSocket that complete the handshake, so that a test can then make them misbehave.
 import { createServer } from 'node:http'
+import { createServer as createHttpsServer } from 'node:https'
 import type { Test } from 'tap'
 import { WebSocket, WebSocketServer } from 'ws'
 import {
@@ -10,7 +11,13 @@ import {
 import type { NodeIdentity } from '../../../src/raft/ws-transport/identity.js'
 import type { PeerPolicy } from '../../../src/raft/ws-transport/peer-policy.js'
 import { deriveLinkKey } from '../../../src/raft/ws-transport/proof.js'
+import { acceptorTlsOptions, dialerTlsOptions } from '../../../src/raft/ws-transport/secret-tls.js'
 import { HOST, identityOf, SECRET, type TestNode } from './link-support.js'
+
+/** `isPlaintext` makes the peer behave like a release that cannot encrypt. */
+type RawOptions = Partial<NodeIdentity> & { readonly isPlaintext?: boolean }
+
+const KEY = deriveLinkKey(SECRET)
 
 /** What a handshake needs: the shared key, and a policy that accepts every peer (`checkPeer` finds no objection). */
 function contextOf(nodeId: number, identity: Partial<NodeIdentity>) {
@@ -21,7 +28,7 @@ function contextOf(nodeId: number, identity: Partial<NodeIdentity>) {
     onRefused: () => {},
     onLinkLost: () => {},
   }
-  return { key: deriveLinkKey(SECRET), policy }
+  return { key: KEY, policy }
 }
 
 function runHandshake(socket: WebSocket, handshake: Handshake): Promise<void> {
@@ -43,9 +50,11 @@ export async function dialRaw(
   t: Test,
   node: TestNode,
   nodeId: number,
-  identity: Partial<NodeIdentity> = {},
+  { isPlaintext = false, ...identity }: RawOptions = {},
 ): Promise<WebSocket> {
-  const socket = new WebSocket(`ws://${HOST}:${node.port()}/`, { perMessageDeflate: false })
+  const url = `${isPlaintext ? 'ws' : 'wss'}://${HOST}:${node.port()}/`
+  const tlsOptions: object = isPlaintext ? {} : dialerTlsOptions(KEY)
+  const socket = new WebSocket(url, { ...tlsOptions, perMessageDeflate: false })
   t.teardown(() => socket.terminate())
   const target = { expected: node.nodeId, channel: 'messages' }
   await runHandshake(socket, new DialerHandshake(contextOf(nodeId, identity), target))
@@ -57,10 +66,11 @@ export async function listenRaw(
   t: Test,
   nodeId: number,
   onPeer: (socket: WebSocket) => void,
-  identity: Partial<NodeIdentity> = {},
+  { isPlaintext = false, ...identity }: RawOptions = {},
 ): Promise<number> {
-  // Like the previous release, it closes a connection that begins with TLS.
-  const http = createServer().on('clientError', (_, socket) => socket.destroy())
+  const http = isPlaintext
+    ? createServer().on('clientError', (_, socket) => socket.destroy())
+    : createHttpsServer(acceptorTlsOptions({ accepted: [KEY] }, () => {}))
   const server = new WebSocketServer({ server: http.listen(0, HOST), perMessageDeflate: false })
   t.teardown(() => {
     for (const client of server.clients) client.terminate()
