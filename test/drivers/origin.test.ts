@@ -1,5 +1,5 @@
 // Which machines count as the same one.
-import { originField, isForeign, type Machine } from '../../src/drivers/origin.js'
+import { isForeign, type Machine, originField } from '../../src/drivers/origin.js'
 import { t } from '../support/tap.js'
 
 const original = { id: 'a1', productUuid: '564d1122-3344-5566-7788-99aabbccddee' }

@@ -39,7 +39,9 @@ const CITED_BY_LAST_RELEASE: readonly string[] = [
     'vlans',
     'vrfs',
   ].map(page => `use/${page}.html`),
-  ...['access', 'cluster', 'deploy', 'mail', 'security', 'users'].map(page => `operate/${page}.html`),
+  ...['access', 'cluster', 'deploy', 'mail', 'security', 'users'].map(
+    page => `operate/${page}.html`,
+  ),
   'integrate/webhooks.html',
   ...[
     'backup.md',

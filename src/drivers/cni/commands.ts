@@ -10,10 +10,10 @@ import {
   withPrefixLength,
 } from '../cluster.js'
 import {
-  originField,
   isForeign,
   type Machine,
   type Origin,
+  originField,
   readMachine,
   requireOwnMachine,
 } from '../origin.js'

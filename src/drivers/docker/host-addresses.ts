@@ -9,7 +9,7 @@ import {
   requireInNetwork,
   withPrefixLength,
 } from '../cluster.js'
-import { originField, isForeign, type Origin, requireOwnMachine } from '../origin.js'
+import { isForeign, type Origin, originField, requireOwnMachine } from '../origin.js'
 import { type Endpoint, readEndpoints } from './engine.js'
 import type { Pool } from './pools.js'
 

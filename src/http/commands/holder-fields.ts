@@ -1,7 +1,12 @@
 // The request and response fields for holders, shared by addresses, blocks, networks and numbers. A holder is a name
 // that the client chooses. Repeating a request with the same holder returns the same resource instead of a new one.
 import { Type } from '@sinclair/typebox'
-import { HOLDER_BYTES_MAX, HOLDER_ORIGIN_CHARACTERS_MAX, holdersOf, type Result } from '../../ledger/index.js'
+import {
+  HOLDER_BYTES_MAX,
+  HOLDER_ORIGIN_CHARACTERS_MAX,
+  holdersOf,
+  type Result,
+} from '../../ledger/index.js'
 import { singleLineOptions } from '../answer/schema-parts.js'
 
 export const holderName = Type.String({

@@ -1,6 +1,6 @@
 // Builds state machine commands from requests for number pools (VLAN ids, VNIs, AS numbers, route targets, distinguishers).
 
-import { type Command, type NumberKind, type NumberPool, type RouteFormat } from '../../ledger/index.js'
+import type { Command, NumberKind, NumberPool, RouteFormat } from '../../ledger/index.js'
 import { becauseIt, omitUndefined, parseAsdot } from '../../lib/index.js'
 import { invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'

@@ -1,6 +1,6 @@
 // Parses X-Request-Id, Request-Timeout, Idempotency-Key, If-Match and If-None-Match.
 import { createHash } from 'node:crypto'
-import { type IdempotencyKey } from '../../ledger/index.js'
+import type { IdempotencyKey } from '../../ledger/index.js'
 import { sha256 } from '../../service/index.js'
 import { ApiError, invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'

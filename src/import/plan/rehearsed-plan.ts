@@ -1,5 +1,5 @@
 // Makes a plan whose verdicts are those of the ledger: it plans, has the steps rehearsed, and corrects the rows.
-import { type ImportCommand, type Refusal, type Surprise, type Warning } from '../../ledger/index.js'
+import type { ImportCommand, Refusal, Surprise, Warning } from '../../ledger/index.js'
 import { type Clause, clause, type Sentence } from '../clauses/clause.js'
 import type { Mentioned } from '../completeness/mentioned.js'
 import { OTHER_ROWS_MAX } from '../limits.js'

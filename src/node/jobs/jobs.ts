@@ -22,7 +22,13 @@ import {
   webhookJobDefaults,
 } from '../../effects/index.js'
 import { alertEvent, watchEvent } from '../../http/index.js'
-import { type ClusterTime, expiryCutoffAt, mayActFor, pausedEndMs, UNCORRECTED_TIME } from '../../ledger/index.js'
+import {
+  type ClusterTime,
+  expiryCutoffAt,
+  mayActFor,
+  pausedEndMs,
+  UNCORRECTED_TIME,
+} from '../../ledger/index.js'
 import { CLOCK_STEP_MS, systemClock } from '../../raft/index.js'
 import { watchForReset } from '../admin-reset.js'
 import { addWebhookGauge, mailMetrics, webhookMetrics } from '../metrics/node-metrics.js'

@@ -239,8 +239,7 @@ export class PeerListener {
       bytesLeft = Number.POSITIVE_INFINITY
       socket.off('data', countBytes)
       this.#forgetUnauthenticated(socket)
-      if (keys.adopt(ws, handshake.key))
-        this.#onAuthenticated(ws, step.peer, step.channel, socket)
+      if (keys.adopt(ws, handshake.key)) this.#onAuthenticated(ws, step.peer, step.channel, socket)
       else ws.terminate()
     }
     ws.on('message', onMessage)

@@ -1,5 +1,5 @@
 // Joins the commands of one request into one action, and knows whether the request has changed anything.
-import { type ActionLink, type Outcome } from '../../ledger/index.js'
+import type { ActionLink, Outcome } from '../../ledger/index.js'
 import type { Service } from '../service.js'
 
 export class RequestAction {

@@ -12,7 +12,13 @@ import {
   type SourceTerms,
   unpackRows,
 } from '../../import/index.js'
-import { type Cidr, EntrySet, type IdempotencyKey, type Source, type SourceRun } from '../../ledger/index.js'
+import {
+  type Cidr,
+  EntrySet,
+  type IdempotencyKey,
+  type Source,
+  type SourceRun,
+} from '../../ledger/index.js'
 import { reportsDifference } from '../../lib/index.js'
 import type { Access } from '../access.js'
 import { Refused } from '../refusals.js'

@@ -1,6 +1,16 @@
 // Tells the planner about a source and its neighbours, and collects what the run lists without owning it.
 import { isExcluded, type SourceEntry, type SourceTerms } from '../../import/index.js'
-import { type Cidr, EntrySet, networkRange, type Place, placeOfContent, placeOfNetwork, type Source, type SourceEntryKind, type SourceMarks } from '../../ledger/index.js'
+import {
+  type Cidr,
+  EntrySet,
+  networkRange,
+  type Place,
+  placeOfContent,
+  placeOfNetwork,
+  type Source,
+  type SourceEntryKind,
+  type SourceMarks,
+} from '../../ledger/index.js'
 import { lazy } from '../../lib/index.js'
 import type { Access } from '../access.js'
 import { allPages } from '../all-pages.js'
@@ -35,8 +45,7 @@ export function termsOf(
     formerNamesOf: vrfId => history.formerNamesOf(vrfId, source?.lastRunRevision ?? 0),
     ownerNameOf: ({ stored }) => ownerOf(stored)?.name ?? null,
     noteListed: entry => {
-      if (mayEdit(access, entry))
-        listedIds[entry.kind].add(entry.stored.id)
+      if (mayEdit(access, entry)) listedIds[entry.kind].add(entry.stored.id)
     },
     heirOf: ({ kind, stored }) =>
       heirs().find(({ listed }) => listed.has({ kind, id: stored.id })) ?? null,

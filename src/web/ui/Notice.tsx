@@ -17,10 +17,7 @@ export const showNotice = (text: string): void => current.set({ text })
 export const showError = (text: string): void => current.set({ text, isError: true })
 
 /** Shows `early` at once, and replaces it with `final` unless it has been closed or replaced by then. */
-export async function showNoticeInTwoSteps(
-  early: Message,
-  final: Promise<Message>,
-): Promise<void> {
+export async function showNoticeInTwoSteps(early: Message, final: Promise<Message>): Promise<void> {
   current.set(early)
   const message = await final
   if (current.get() === early) current.set(message)

@@ -73,27 +73,27 @@ t.test("a site's deletion is one action, before and after its undo", async t => 
 })
 
 t.test("a network's deletion is not a site's", async t => {
-    const { admin, network, fill, remove, undo, titles } = await start(t)
-    const root = await network('10.10.0.0/16', 'Berlin')
-    await fill(await network('10.10.1.0/24', 'Berlin'), 2)
-    await network('10.10.2.0/24', 'Berlin')
-    await undo(await remove(`/networks/${root}`))
-    t.same(await titles(2), ['Restored network 10.10.0.0/16', 'Deleted network 10.10.0.0/16'])
-    await network('2001:db8::/48', 'Berlin')
-    await undo(await remove('/sites/Berlin'))
-    t.same(await titles(2), ['Restored site Berlin', 'Deleted site Berlin'])
+  const { admin, network, fill, remove, undo, titles } = await start(t)
+  const root = await network('10.10.0.0/16', 'Berlin')
+  await fill(await network('10.10.1.0/24', 'Berlin'), 2)
+  await network('10.10.2.0/24', 'Berlin')
+  await undo(await remove(`/networks/${root}`))
+  t.same(await titles(2), ['Restored network 10.10.0.0/16', 'Deleted network 10.10.0.0/16'])
+  await network('2001:db8::/48', 'Berlin')
+  await undo(await remove('/sites/Berlin'))
+  t.same(await titles(2), ['Restored site Berlin', 'Deleted site Berlin'])
 
-    const lone = await network('10.20.0.0/24', 'Bonn')
-    await admin('POST', '/number-pools', {
-      name: 'Bonn',
-      kind: 'vlan',
-      range_start: 1,
-      range_end: 9,
-    })
-    await fill(lone, 1)
-    await remove('/sites/Bonn')
-    t.same(await titles(1), ['Deleted site Bonn'])
+  const lone = await network('10.20.0.0/24', 'Bonn')
+  await admin('POST', '/number-pools', {
+    name: 'Bonn',
+    kind: 'vlan',
+    range_start: 1,
+    range_end: 9,
   })
+  await fill(lone, 1)
+  await remove('/sites/Bonn')
+  t.same(await titles(1), ['Deleted site Bonn'])
+})
 
 t.test('a member gets counts and names only of what she sees', async t => {
   const { anna, network, fill, remove, grant } = await start(t)

@@ -8,8 +8,8 @@ import { t } from '../../support/tap.js'
 import type { Reply } from '../harness.js'
 import { startNetBox } from './netbox.js'
 
-async function start(t: Test, version?: number) {
-  const netbox = await startNetBox(t, {}, 'manager', version)
+async function start(t: Test) {
+  const netbox = await startNetBox(t)
   const expectOk = async (reply: ReturnType<typeof netbox.callNetBoxApi>) => {
     const { status, text, json } = await reply
     if (status >= 300) throw new Error(`${status} ${text}`)

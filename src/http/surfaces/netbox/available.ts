@@ -103,7 +103,7 @@ function whyNoneIn(range: IpRange, context: Context): string | null {
 const createPrefixes: RouteHandler = (call, { query, body }) => {
   const parentId = pathId(prefixKind, call)
   const request = { kind: prefixKind, call, query, body, id: null }
-  return createWithCommand(request, blockFields, (input, context) => {
+  return createWithCommand(request, blockFields, input => {
     const { prefix_length: prefixLength } = input as { readonly prefix_length: number }
     return createPrefixCommand(input, { parentId, prefixLength })
   })

@@ -1,6 +1,18 @@
 // The part of a plan that only a source's run has: which entries the source may change, which are missing, and which
 // it removes.
-import { type Allocation, type Cidr, cidrContains, formatAddress, formatCidr, holdersOf, type ImportCommand, isDhcpLease, parseAddress, type Reservation, type Span } from '../../../ledger/index.js'
+import {
+  type Allocation,
+  type Cidr,
+  cidrContains,
+  formatAddress,
+  formatCidr,
+  holdersOf,
+  type ImportCommand,
+  isDhcpLease,
+  parseAddress,
+  type Reservation,
+  type Span,
+} from '../../../ledger/index.js'
 import { type Clause, clause, type Sentence } from '../../clauses/clause.js'
 import { OTHER_ROWS_MAX } from '../../limits.js'
 import type { PackedRows } from '../../packed-rows.js'

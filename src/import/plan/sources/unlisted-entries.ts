@@ -1,5 +1,13 @@
 // Plans the entries of a source that its listing no longer has in any form: they become missing, or are removed.
-import { type Cidr, formatCidr, gatewayOf, type ImportCommand, networkRange, rangesOverlap, usableRange } from '../../../ledger/index.js'
+import {
+  type Cidr,
+  formatCidr,
+  gatewayOf,
+  type ImportCommand,
+  networkRange,
+  rangesOverlap,
+  usableRange,
+} from '../../../ledger/index.js'
 import { timestamp } from '../../../lib/index.js'
 import { addressFrom } from '../../address-from.js'
 import { type Clause, clause } from '../../clauses/clause.js'

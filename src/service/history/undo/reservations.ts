@@ -1,7 +1,13 @@
 // Builds the steps that undo changes of reservations. One that has ended returns as a new reservation.
 
 import { randomUUID } from 'node:crypto'
-import { type Command, currentVrfId, type Image, type MentionedAs, type TransactionStep } from '../../../ledger/index.js'
+import {
+  type Command,
+  currentVrfId,
+  type Image,
+  type MentionedAs,
+  type TransactionStep,
+} from '../../../ledger/index.js'
 import { because, type Why } from '../../../lib/index.js'
 import type { View } from '../../view.js'
 import { reservationChanges, reservedHostChanges } from './edits.js'

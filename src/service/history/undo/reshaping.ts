@@ -1,6 +1,14 @@
 // Undoes a resize, move, split or merge by the opposite command, which takes the networks' contents back with it.
 
-import { type Image, type Merge, mergeIn, networkRange, parseCidr, rangeContains, type TransactionStep } from '../../../ledger/index.js'
+import {
+  type Image,
+  type Merge,
+  mergeIn,
+  networkRange,
+  parseCidr,
+  rangeContains,
+  type TransactionStep,
+} from '../../../ledger/index.js'
 import { because, isFailure, type Reason, type Why } from '../../../lib/index.js'
 import type { Reads } from '../../../store/index.js'
 import { occupantPages } from '../../addresses/addresses.js'

@@ -79,7 +79,7 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
     case 'reservation':
       return undoReservation(change, context)
     case 'number':
-      return undoNumber(change, context)
+      return undoNumber(change)
     case 'zone':
       return undoZone(change, context.nameOf)
     case 'record':
@@ -216,7 +216,7 @@ function undoRange(change: NetChange): readonly UndoStep[] | Why {
   return [{ command, frees: false }]
 }
 
-function undoNumber(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
+function undoNumber(change: NetChange): readonly UndoStep[] | Why {
   const { revision, before, after } = change
   if (isAllocated(before) && isAllocated(after)) return asUpdateSteps([undoNumberEdit(change)])
   if (isAllocated(before) === isAllocated(after))

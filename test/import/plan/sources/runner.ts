@@ -69,8 +69,8 @@ export class Runner {
 }
 
 /** The plan of `startScoped` lies in 10.0.0.0/8, where the member anna manages 10.1.0.0/16. */
-export async function startRunner(t: Test, version?: number) {
-  const scoped = await startScoped(t, 'manage', version)
+export async function startRunner(t: Test) {
+  const scoped = await startScoped(t, 'manage')
   const runner = new Runner(scoped.gateway, scoped.admin)
   return { ...scoped, runner, member: new Runner(scoped.gateway, scoped.anna) }
 }

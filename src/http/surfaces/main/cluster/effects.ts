@@ -1,7 +1,7 @@
 // /api/v1/effects: the switch for "effects", which are background work such as lease expiry, mail and webhooks. They
 // stay off after a restore until re-enabled. /api/v1/cluster/confirm-data ends the wait of automatic allocation.
 import { Type } from '@sinclair/typebox'
-import { type ClusterIdentity } from '../../../../ledger/index.js'
+import type { ClusterIdentity } from '../../../../ledger/index.js'
 import { view } from '../../../answer/view.js'
 import type { Call } from '../../../call.js'
 import { submit } from '../../../commands/submit.js'

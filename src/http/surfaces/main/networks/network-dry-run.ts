@@ -1,7 +1,7 @@
 // `dry_run`: answers what a command would do to networks, and submits nothing.
 
 import { Type } from '@sinclair/typebox'
-import { type DeletionPreview, type NetworkCommand, type NetworkEffects } from '../../../../ledger/index.js'
+import type { DeletionPreview, NetworkCommand, NetworkEffects } from '../../../../ledger/index.js'
 import { dryRunOfNetworks, type Reads } from '../../../../service/index.js'
 import { listOf, noExtraFields } from '../../../answer/schema-parts.js'
 import { view } from '../../../answer/view.js'

@@ -1,7 +1,12 @@
 // /api/v1/networks/{id}/resize, split, merge and move: reshapes a network in use while keeping its allocations.
 
 import { type TObject, type TProperties, Type } from '@sinclair/typebox'
-import { type CarriedKind, carriedKinds, type ReshapeCommand, SPLIT_PARTS_MAX } from '../../../../ledger/index.js'
+import {
+  type CarriedKind,
+  carriedKinds,
+  type ReshapeCommand,
+  SPLIT_PARTS_MAX,
+} from '../../../../ledger/index.js'
 import {
   enumSchemaOf,
   listOf,

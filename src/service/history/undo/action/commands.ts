@@ -1,5 +1,11 @@
 // Packs the groups of an undo into as few commands as the ledger's limits allow, and traces refusals back to them.
-import { CHANGE_BYTES_MAX, type Command, type Refusal, TRANSACTION_ROWS_MAX, TRANSACTION_STEPS_MAX } from '../../../../ledger/index.js'
+import {
+  CHANGE_BYTES_MAX,
+  type Command,
+  type Refusal,
+  TRANSACTION_ROWS_MAX,
+  TRANSACTION_STEPS_MAX,
+} from '../../../../ledger/index.js'
 import { type Conflict, type Group, type GroupStep, mainChangeOf } from './action-plan.js'
 
 /** These leave room for what an undo records besides the reverse of each change, such as returned grants. */
