@@ -30,6 +30,7 @@ import {
 import type { Run } from '../../support/command-line.js'
 import { foundAtVersion, leftForNewer } from '../../support/held-directory.js'
 import { ipamProgram } from '../../support/processes.js'
+import { HAS_UNRELEASED_VERSION } from '../../support/releases.js'
 import { t } from '../../support/tap.js'
 
 const TO = ['--to', PREVIOUS_RELEASE.version]
@@ -181,18 +182,20 @@ t.test('a newer command version is refused, with what is still possible', async 
   await assertRefused(t, notHeld, RegExp(`uses command version ${NEWER_VERSION}.*Only a backup`))
 })
 
-t.test('a newer entry is refused, although it is not committed', async t => {
-  const directory = await heldNode(t)
-  const entry = new EntryMaker(1).command(createNetwork('10.0.0.0/24'), {
-    version: NEWER_VERSION,
+// This program can write such an entry only if its command version is newer than the previous release's.
+if (HAS_UNRELEASED_VERSION)
+  t.test('a newer entry is refused, although it is not committed', async t => {
+    const directory = await heldNode(t)
+    const entry = new EntryMaker(1).command(createNetwork('10.0.0.0/24'), {
+      version: NEWER_VERSION,
+    })
+    await appendToLog(directory, [entry])
+    await assertRefused(
+      t,
+      directory,
+      RegExp(`The log has an entry of command version ${NEWER_VERSION}`),
+    )
   })
-  await appendToLog(directory, [entry])
-  await assertRefused(
-    t,
-    directory,
-    RegExp(`The log has an entry of command version ${NEWER_VERSION}`),
-  )
-})
 
 t.test('a converted copy replaces the state, and has the same data', async t => {
   const directory = await heldNode(t)
