@@ -117,6 +117,7 @@ export async function upgradeAndReturn(t: Test, operator: Operator): Promise<voi
   await operator.run(selectOldImage)
   await operator.follow('restore /dev/stdin')
   await startRestoredCluster(operator)
+  await operator.run('admin cluster confirm-data')
   assertImage(oldImage)
   t.equal(await operator.allocate(), '10.0.0.3', 'the old release restores a backup from the hold')
 }
