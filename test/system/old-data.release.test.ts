@@ -40,6 +40,8 @@ import {
 } from './upgrade-older.js'
 import { write } from './upgrade-plan.js'
 
+/** The build of a release, and the Node that runs it. */
+type Program = { readonly node: string; readonly path: string }
 /** What an old release stored and answered. */
 type Stored = { readonly older: Older; readonly token: string }
 type Backup = Stored & { readonly file: string; readonly secretFile: string }
@@ -59,19 +61,22 @@ for (const release of RELEASES)
     })
   })
 
-/** The first releases do not build on today's Node, so .ci/release names a Node 20. */
-async function build({ commit }: Release): Promise<string> {
+async function build(release: Release): Promise<Program> {
+  const node = nodeOf(release)
   const script = join(projectRoot(), 'bin', 'build-release.mjs')
-  return (await run(oldestNode(), [script, commit], { maxBuffer: 64 << 20 })).stdout.trim()
+  const { stdout } = await run(node, [script, release.commit], { maxBuffer: 64 << 20 })
+  return { node, path: stdout.trim() }
 }
 
-function oldestNode(): string {
+/** The first releases do not build on today's Node, so .ci/release names a Node 20. Releases from 2.0.0 on refuse it. */
+function nodeOf({ version }: Release): string {
   const { IPAM_OLDEST_NODE: folder } = process.env
-  return folder === undefined ? process.execPath : join(folder, 'node')
+  const runsOnOldest = Number.parseInt(version, 10) < 2
+  return folder !== undefined && runsOnOldest ? join(folder, 'node') : process.execPath
 }
 
-function asRelease(daemon: Daemon, program: string): Daemon {
-  return new Daemon({ ...withOlderVersion(daemon, program).options, node: oldestNode() })
+function asRelease(daemon: Daemon, { node, path }: Program): Daemon {
+  return new Daemon({ ...withOlderVersion(daemon, path).options, node })
 }
 
 async function start(t: Test, daemons: readonly Daemon[]): Promise<void> {
@@ -93,7 +98,7 @@ async function checkNothingLost(t: Test, url: string, { token, older }: Stored):
   t.same(historyDifferences(older.history, history), [], `the history of ${url}`)
 }
 
-async function upgradeStandalone(t: Test, program: string): Promise<void> {
+async function upgradeStandalone(t: Test, program: Program): Promise<void> {
   const current = withTestOptions(await standalone(temporaryDirectory(t), 'data'))
   const old = asRelease(current, program)
   await start(t, [old])
@@ -106,13 +111,13 @@ async function upgradeStandalone(t: Test, program: string): Promise<void> {
   await stopAndCheck(t, current, stored.older)
 }
 
-async function upgradeCluster(t: Test, release: Release, program: string): Promise<Backup> {
+async function upgradeCluster(t: Test, release: Release, program: Program): Promise<Backup> {
   const cluster = await startCluster(t, daemon => asRelease(withTestOptions(daemon), program))
   const { directory, daemons, urls } = cluster
   const [oldFirst, , oldLast] = daemons as [Daemon, Daemon, Daemon]
   const stored = await fill(oldFirst.url)
   const file = join(directory, 'old.backup')
-  await run(oldestNode(), [program, 'backup', file, '--server', oldFirst.url])
+  await run(program.node, [program.path, 'backup', file, '--server', oldFirst.url])
   const isTooOld = release.commandVersion < COMMAND_VERSION_MIN
   if (isTooOld) await checkRefused(t, oldFirst, release)
   for (const daemon of daemons) await daemon.end('SIGTERM')
