@@ -1,4 +1,6 @@
 // Tests the judge's comparison: what it allows, what it masks, and how it treats listed corrections.
+import { type Entry, OBJECT_ID } from '../../src/export/entry.js'
+import { Stamps } from '../../src/export/stamp.js'
 import { t } from '../support/tap.js'
 import { differences } from './compare.js'
 import { documentOf, Table } from './output.js'
@@ -47,6 +49,22 @@ t.test('a mask hides only what differs between runs', async t => {
     [{ id: uuid }, { id: uuid.replace('0007', '0008') }, false],
   ] as const)
     t.equal(differences(old, now).length === 0, isSame, JSON.stringify([old, now]))
+})
+
+t.test('an export stamp may differ only by the cluster and the time of an expiry', async t => {
+  const fields = { vrf: 'default', address: '10.0.0.1', expires_at: '2027-01-01T12:00:00Z' }
+  for (const entry of ['address', 'range', 'block', 'reservation', 'hold'] as const) {
+    const rowOf = (clusterUuid: string, changed: Partial<Entry>) => {
+      const source = { entry, [OBJECT_ID]: 1, ...fields, ...changed } as Entry
+      return { entry, export_stamp: new Stamps(clusterUuid).addTo(source).export_stamp }
+    }
+    const isSame = (changed: Partial<Entry>) =>
+      differences(rowOf('one', {}), rowOf('another', changed)).length === 0
+    t.ok(isSame({ expires_at: '2027-01-01T12:00:01Z' }), `${entry}: another time`)
+    t.notOk(isSame({ expires_at: undefined }), `${entry}: no expiry`)
+    t.notOk(isSame({ vrf: 'blue' }), `${entry}: another digest`)
+    t.notOk(isSame({ [OBJECT_ID]: 2 }), `${entry}: another id`)
+  }
 })
 
 t.test('a correction covers its own difference, in its own release, and must occur', async t => {

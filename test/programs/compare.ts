@@ -1,6 +1,6 @@
 // Says what a program that read one result would miss in another. Only new fields and new columns are allowed.
 import { isLosslessNumber, stringify } from 'lossless-json'
-import { isSameText, isVarying } from './masks.js'
+import { isSameText, isVarying, withMaskedStamp } from './masks.js'
 import { type Row, Table } from './output.js'
 
 const SHOWN_CHARS_MAX = 200
@@ -14,7 +14,8 @@ export function differences(old: unknown, now: unknown, path = ''): string[] {
   const changed = () => [`${path}: ${shown(old)} is now ${shown(now)}`]
   if (typeOf(old) !== typeOf(now)) return changed()
   if (Array.isArray(old) && Array.isArray(now)) return listDifferences(old, now, path)
-  if (typeOf(old) === 'object') return fieldDifferences(old as Row, now as Row, path)
+  if (typeOf(old) === 'object')
+    return fieldDifferences(withMaskedStamp(old as Row), withMaskedStamp(now as Row), path)
   return isVarying(path) || isSameText(String(old), String(now)) ? [] : changed()
 }
 
