@@ -1,11 +1,10 @@
-// Builds dist/: the bundle in dist/program and dist/bin and, for the tests, type-checked per-file output.
+// Builds dist/: the bundle in dist/program and dist/bin and, for the tests, one module for each source file.
 import { execFileSync } from 'node:child_process'
 import {
   existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
-  rmSync,
   statSync,
   utimesSync,
   writeFileSync,
@@ -13,11 +12,10 @@ import {
 import { join } from 'node:path'
 import { bundle } from './bundle.mjs'
 import { buildClient } from './client.mjs'
+import { buildModules } from './modules.mjs'
 import { root } from './steps.mjs'
 
 const dist = join(root, 'dist')
-/** tsc's incremental state. tsc emits only what changed, so nothing else may write to dist/ once this exists. */
-const tscBuildInfo = join(dist, '.tsbuildinfo')
 /** An empty file whose mtime is when the last successful bundling began. */
 const bundleStamp = join(dist, '.bundled')
 /** Not a source of this build: web.mjs builds the console. */
@@ -29,11 +27,7 @@ const COMMIT_LENGTH = 12
  * @param purpose what the build is for: 'tests', 'program' or 'package'
  */
 export async function build(steps, purpose) {
-  if (purpose === 'tests' && isOlder(tscBuildInfo, ['src', 'bin', 'test', 'tsconfig.json'])) {
-    // tsc overwrites the bundle's files in dist/bin, so the bundle must be rebuilt.
-    rmSync(bundleStamp, { force: true })
-    await steps.during('building the tests', () => checkAndBuild(steps))
-  }
+  if (purpose === 'tests') await buildModules(steps)
   if (isOlder(bundleStamp, ['src', 'bin', 'tsconfig.json', 'package-lock.json'])) {
     const startedAt = new Date()
     await steps.during('building', bundle)
@@ -42,18 +36,6 @@ export async function build(steps, purpose) {
   }
   if (purpose !== 'program') await buildClient()
   writeCommit()
-}
-
-async function checkAndBuild(steps) {
-  const tsc = join(root, 'node_modules', 'typescript-7', 'bin', 'tsc')
-  try {
-    const incremental = ['--incremental', '--tsBuildInfoFile', tscBuildInfo]
-    await steps.run(process.execPath, [tsc, ...incremental], { what: 'building' })
-  } catch (error) {
-    // tsc writes its build info even on errors, which would cause the next build to be skipped.
-    if (existsSync(tscBuildInfo)) utimesSync(tscBuildInfo, 0, 0)
-    throw error
-  }
 }
 
 /** Records the commit, so that `ipam version` can show it in a package without git. */

@@ -1,8 +1,8 @@
 // Bundles the program and its dependencies into a few files in dist/program, with launchers in dist/bin. Unbundled (a
 // thousand files), a node takes twice as long to start and uses 15 MB more memory.
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { basename, dirname, join, relative, sep } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { NODE_MAJOR_MIN } from './node-version.mjs'
 import { esbuildPackage } from './packages.mjs'
 import { unbundledPackages } from './runtime.mjs'
@@ -169,21 +169,15 @@ export async function bundle() {
   writeFileSync(join(bin, 'package.json'), '{ "type": "commonjs" }\n')
   writeFileSync(join(bin, 'cluster.js'), "import('../program/cluster.js')\n")
   writeFileSync(join(target, 'LICENSES.txt'), licences(files('inputs')))
-  redirectTestWorkers()
 }
 
-/** Tests start hundreds of threads. They get the bundled ones, which users run too and which load faster. */
-function redirectTestWorkers() {
-  for (const source of workerSources('src')) {
-    const built = join(root, 'dist', source.replace(/\.ts$/, '.js'))
-    const name = basename(source, '.ts') + (source === RAFT_WORKER ? '.cjs' : '.js')
-    const bundled = relative(dirname(built), join(target, name)).replaceAll(sep, '/')
-    if (existsSync(built)) writeFileSync(built, `import '${bundled}'\n`)
-  }
+/** @returns the file in the bundle that was built from a worker's source, such as `src/import/read-worker.ts` */
+export function bundledWorker(source) {
+  return join(target, basename(source, '.ts') + (source === RAFT_WORKER ? '.cjs' : '.js'))
 }
 
 /** Finds the worker entry points (`*-worker.ts`). */
-function workerSources(directory) {
+export function workerSources(directory) {
   return readdirSync(join(root, directory), { withFileTypes: true }).flatMap(entry => {
     const path = join(directory, entry.name)
     if (entry.isDirectory()) return path === join('src', 'web') ? [] : workerSources(path)

@@ -42,7 +42,7 @@ export const mutations: readonly Mutation[] = [
     foundAt: 33,
     foundIn: 'liveness',
     module: 'src/raft/stall-watch',
-    edits: [{ find: 'if (successor === undefined)', replace: 'if (true)' }],
+    edits: [{ find: 'if (successor === void 0)', replace: 'if (true)' }],
   },
   {
     name: 'count-a-node-that-only-answers',
@@ -76,7 +76,7 @@ export const mutations: readonly Mutation[] = [
     module: 'src/raft/core/replication',
     edits: [
       {
-        find: 'jointCommitted(node.membership, nodeId => peers.match(nodeId))',
+        find: 'jointCommitted(node.membership, (nodeId) => peers.match(nodeId))',
         replace:
           'node.membership.votersOutgoing.length > 0 ? jointCommitted(node.membership, nodeId => peers.match(nodeId)) : peers.list.map(peer => peer.match).sort((a, b) => b - a)[node.membership.voters.length >> 1] ?? 0',
       },
@@ -108,7 +108,7 @@ export const mutations: readonly Mutation[] = [
     module: 'src/raft/core/raft-log',
     edits: [
       {
-        find: 'entries.findIndex(entry => !this.holds(entry))',
+        find: 'entries.findIndex((entry) => !this.holds(entry))',
         replace: 'entries.findIndex(entry => entry.index > this.lastIndex)',
       },
     ],
