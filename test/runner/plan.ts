@@ -28,7 +28,7 @@ const RUNS_ALONE = '// Runs alone: '
 /** First line of a test that takes minutes, and would otherwise run on its own at the end. */
 const STARTS_FIRST = '// Starts first: '
 const CAN_RECORD = /support\/(recording|generated-page)\.js/
-const HAS_FULL_DEPTH = /\b(cases|runs|isDeep)\b.* from '.*\/depth\.js'/
+const HAS_FULL_DEPTH = /\b(cases|runs|isDeep|atFullDepth)\b.* from '.*\/depth\.js'/
 
 /** Sorted by path. Derived from test/, as dist/ may still hold deleted files. */
 export function findTestFiles(): TestFile[] {
