@@ -5,12 +5,16 @@
 import { COMMAND_VERSION, commandVersionOf } from '../../src/ledger/index.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
 import { goldenLogs, readGoldenLog, replayGoldenLog } from '../support/golden-log.js'
+import { renewStateHash } from '../support/golden-recorder.js'
 import { isRecording } from '../support/recording.js'
 import { t } from '../support/tap.js'
 import { neverAborted, openStore, temporaryDirectory } from './support.js'
 
-if (isRecording)
-  for (const number of goldenLogs) await import(`../support/make-golden-log-${number}.js`)
+if (isRecording) {
+  // Only the newest log has a script, because the entries of the others are final.
+  await import(`../support/make-golden-log-${goldenLogs.at(-1)}.js`)
+  for (const number of goldenLogs) await renewStateHash(number)
+}
 
 for (const number of goldenLogs) {
   const { expected, entries } = readGoldenLog(number)

@@ -3,7 +3,6 @@
 // outcome.
 import type { Network, Source } from '../../src/ledger/index.js'
 import {
-  type Alert,
   type Command,
   commandVersionOf,
   type IdempotencyKey,
@@ -90,13 +89,6 @@ export class GoldenScript {
     return this.#execute(data)
   }
 
-  /** Appends the command at that log index again, as a node's retry would. */
-  retryEntry(index: number): Outcome {
-    const entry = this.entries[index - 1]
-    if (entry?.kind !== 'command') throw new Error(`entry ${index} is not a command`)
-    return this.#execute(entry.data)
-  }
-
   /** Delays the next entry by `ms`. */
   wait(ms: number): void {
     this.timeMs += ms
@@ -145,11 +137,6 @@ export class GoldenScript {
   /** The networks that belong to any source, in id order. */
   ownedNetworks(): Network[] {
     return this.#rows.networks.all().filter(({ sourceId }) => sourceId !== undefined)
-  }
-
-  /** The oldest open alert about a network or an allocation. */
-  openAlert(subject: { networkId: number } | { allocationId: number }): Alert | null {
-    return this.#rows.openAlertsAbout(subject)[0] ?? null
   }
 
   #execute(data: Uint8Array): Outcome {

@@ -1,26 +1,15 @@
-// Part of the script for the golden log. It covers what command version 10 brought: ranges, addresses outside every
-// network, `allUsable`, named VLANs, and the details of reservations.
-import type { Command } from '../../../src/ledger/index.js'
+// Part of the script for the golden log: ranges, and addresses outside every network (command version 10).
 import { anywhere, inRange, openRun, range } from '../../ledger/range-commands.js'
 import {
   allocate,
   childNetwork,
   deleteNetwork,
   network,
-  number,
-  numberPool,
   pool,
   release,
-  releaseNumber,
   restore,
 } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
-
-const NO_FACTS = { gateway: null, vlanId: null, location: null, customFields: {} }
-
-function create(cidr: string, fields: Partial<Command<'network.create'>>): Command {
-  return { ...(network(cidr) as Command<'network.create'>), ...fields }
-}
 
 export function ranges(script: GoldenScript): void {
   const id = script.runAndGetId(network('172.28.0.0/24', { holdHours: 24 }))
@@ -64,41 +53,4 @@ export function outsideNetworks(script: GoldenScript): void {
     'network-in-use',
     deleteNetwork(script.runAndGetId(network('198.18.1.0/24'))),
   )
-}
-
-export function networkFields(script: GoldenScript): void {
-  const vlans = {
-    kind: 'vlan',
-    format: null,
-    administrator: 'west',
-    rangeStart: 700,
-    rangeEnd: 709,
-  } as const
-  script.run(numberPool('west', vlans))
-  const subnet = { ...NO_FACTS, gateway: '172.29.0.1', vlanId: 700 }
-  const id = script.runAndGetId(create('172.29.0.0/29', { allUsable: true, subnet }))
-  script.run(allocate(id))
-  script.run(allocate(id, { ip: '172.29.0.1' }, { hostname: 'router' }))
-  script.expectRefusal('invalid', {
-    type: 'subnet.update',
-    id,
-    ifRevision: null,
-    set: { allUsable: false },
-  })
-  script.run(create('172.29.1.0/24', { vlanClaimId: script.runAndGetId(number('west')) }))
-  script.run({
-    type: 'number.update',
-    pool: 'west',
-    value: '701',
-    ifRevision: null,
-    set: { value: '705' },
-  })
-  script.expectRefusal('vlan-in-use', { ...releaseNumber('west', '705'), unlessUsed: true })
-  script.run(releaseNumber('west', '705'))
-
-  const place = { networkId: id, ip: '172.29.0.7', reason: null, expiresMs: null }
-  const details = { hostname: 'nas', mac: '02:00:00:00:00:07' }
-  const reserved = script.runAndGetId({ type: 'reservation.add', uid: 'nas', ...place, details })
-  script.run({ type: 'reservation.update', id: reserved, ifRevision: null, set: { owner: 'ada' } })
-  script.run(allocate(id, { ip: place.ip }))
 }
