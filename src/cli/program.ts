@@ -115,8 +115,8 @@ export async function runProgram(
 async function olderServerNote(client: Client): Promise<string> {
   const answer = await client.call({ method: 'GET', path: '/version' }).catch(() => null)
   const version = String(answer?.version ?? softwareVersion)
-  const isOlder = version.localeCompare(softwareVersion, 'en', { numeric: true }) < 0
-  if (!isOlder) return ''
+  // A letter sorts after a hyphen, so the added one puts 2.1.0 after 2.1.0-dev.
+  if (`${version}z`.localeCompare(`${softwareVersion}z`, 'en', { numeric: true }) >= 0) return ''
   return `The server (${escapeControls(version)}) is older than this program (${softwareVersion}), and may not support this command or one of its options. Upgrade the server, or use the program of its release.\n`
 }
 

@@ -168,7 +168,7 @@ t.test('cluster status and version', async t => {
   })
   t.match(await ipam(['version', ...server]), {
     code: 0,
-    out: /^ipam \d+\.\d+\.\d+( \([0-9a-f]{12}(-dirty)?\))?\nserver /,
+    out: /^ipam \d+\.\d+\.\d+(-dev)?( \([0-9a-f]{12}(-dirty)?\))?\nserver /,
   })
   t.match(await ipam(['version', '--server', `http://127.0.0.1:${closedPort}`]), {
     code: 0,

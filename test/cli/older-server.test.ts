@@ -10,12 +10,15 @@ const NOTE = /is older than this program/
 
 t.test('an unknown path or parameter is blamed on the server only if that is older', async t => {
   const unknownPath = { reason: 'no-such-path' }
+  const release = softwareVersion.replace('-dev', '')
   for (const [version, status, refusal, hasNote] of [
     ['1.5.0', 404, unknownPath, true],
     ['1.5.0', 405, { reason: 'method-not-allowed' }, true],
     ['1.5.0', 400, { reason: 'invalid', field: 'rd', known: ['name'] }, true],
     ['1.5.0', 400, { reason: 'invalid', field: 'rd' }, false],
     [softwareVersion, 404, unknownPath, false],
+    [release, 404, unknownPath, false],
+    [`${release}-alpha`, 404, unknownPath, true],
     ['10.0.0', 404, unknownPath, false],
   ] as const) {
     const server = createServer(({ url }, response) => {

@@ -21,7 +21,7 @@ function normalize(text: string): string {
       .replace(/ipam_\w{49}/g, 'TOKEN')
       .replace(/ipam_\w{4}/g, 'HINT')
       .replace(/127\.0\.0\.1:\d+/g, 'SERVER')
-      .replace(/^(ipam|server) \d+\.\d+\.\d+( \([\w-]+\))?$/gm, '$1 VERSION')
+      .replace(/^(ipam|server) \d+\.\d+\.\d+(-dev)?( \([\w-]+\))?$/gm, '$1 VERSION')
       .replace(/(?<="hash": ")[0-9a-f]{64}/, '0'.repeat(64))
       // '$10' is group 1 followed by the digit 0.
       .replace(/("?(?:revision|applied_index|command_version)"?: +)\d+/g, '$10')

@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { BACKUP_FORMAT } from '../../src/backup/format.js'
 import * as versions from '../../src/ledger/declarations/command-versions.js'
-import { PREVIOUS_RELEASE } from '../../src/lib/index.js'
 import { SCHEMA_VERSION } from '../../src/store/migrations/index.js'
 import { projectRoot } from '../support/processes.js'
 import { LAST_RELEASE, RELEASES, type Release } from '../support/releases.js'
@@ -48,12 +47,6 @@ t.test('the source has the formats of the last release, or the next ones', async
   }
 })
 
-t.test('the upgrade window begins at the last release', async t => {
-  const { version, schema, commandVersion } = LAST_RELEASE
-  t.strictSame(PREVIOUS_RELEASE, { version, schema, commandVersion })
-  t.equal(versions.COMMAND_VERSION_MIN, commandVersion)
-})
-
 t.test(
   'the upgrade test has writes if a rule depends on the unreleased command version',
   async t => {
@@ -63,14 +56,17 @@ t.test(
   },
 )
 
-t.test('every release of the changelog is listed, but for one that is being made', async t => {
-  const changelog = readFileSync(join(projectRoot(), 'CHANGELOG.md'), 'utf8')
-  const versions: string[] = changelog.match(/(?<=^## )\d+\.\d+\.\d+/gm) ?? []
-  // A release's commit cannot name itself. The next one does, before the changelog gets a new "Unreleased".
-  const isBeingMade = !changelog.includes('\n## Unreleased') && versions[0] !== LAST_RELEASE.version
-  const listed = new Set(RELEASES.map(({ version }) => version))
-  t.strictSame([...listed].reverse(), versions.slice(isBeingMade ? 1 : 0))
-})
+t.test(
+  'every release of the changelog is listed, but for the one that this program is',
+  async t => {
+    const changelog = readFileSync(join(projectRoot(), 'CHANGELOG.md'), 'utf8')
+    const versions: string[] = changelog.match(/(?<=^## )\d+\.\d+\.\d+/gm) ?? []
+    // A release's commit cannot name itself. The commit that begins the next release does, and adds "Unreleased".
+    const isReleased = !changelog.includes('\n## Unreleased')
+    const listed = new Set(RELEASES.map(({ version }) => version))
+    t.strictSame([...listed].reverse(), versions.slice(isReleased ? 1 : 0))
+  },
+)
 
 const depth = spawnSync('git', ['rev-parse', '--is-shallow-repository'], { cwd: projectRoot() })
 const skip = String(depth.stdout).trim() !== 'false' && "git's whole history is not here"

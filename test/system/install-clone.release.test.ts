@@ -24,7 +24,11 @@ t.test('a fresh clone packs and starts without a compiler', async t => {
     directory: clone,
   })
   t.equal(packed.exitCode, 0, packed.errors)
-  t.match(packed.printed, /^ipam-\d+\.\d+\.\d+\.tgz\n$/, 'packing changes no file of the clone')
+  t.match(
+    packed.printed,
+    /^ipam-\d+\.\d+\.\d+(-dev)?\.tgz\n$/,
+    'packing changes no file of the clone',
+  )
   const listed = await runBash('tar tzf ipam-*.tgz', { directory: clone })
   for (const path of PACKED_FILES) t.match(listed.printed, `package/${path}\n`)
 

@@ -128,7 +128,7 @@ function describeOptions({ to, configFile, refusedOptions }: Downgrade & ConfigR
 function nextSteps({ nodeId, to, refusedOptions }: Downgrade & ConfigReport): string {
   const keys = refusedOptions.map(({ key }) => key).join(', ')
   const steps = [
-    `Install ${to} before the node starts again: this program would undo the downgrade.`,
+    `Install ${to} (commit ${PREVIOUS_RELEASE.commit}) before the node starts again: this program would undo the downgrade.`,
     ...(keys === '' ? [] : [`Then remove or change these options: ${keys}.`]),
     'Start the node. It builds its search index anew.',
   ]

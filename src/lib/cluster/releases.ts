@@ -7,4 +7,10 @@ export type Release = {
 }
 
 /** The only release from which a rolling upgrade starts, and to which a rollback returns. */
-export const PREVIOUS_RELEASE: Release = { version: '2.0.0', schema: 19, commandVersion: 21 }
+export const PREVIOUS_RELEASE = {
+  version: '2.0.0',
+  /** Messages name it, because builds of other commits have the same version. */
+  commit: '5f7c6f44c',
+  schema: 19,
+  commandVersion: 21,
+}

@@ -26,11 +26,11 @@ export async function admitToUpgradeWindow(
   const members = state.cluster?.members ?? bootstrap ?? []
   const isFinal = (state.cluster?.commandVersion ?? 1) >= COMMAND_VERSION_MIN
   if (isFinal || members.length <= 1) return
-  const { version } = PREVIOUS_RELEASE
+  const { version, commit } = PREVIOUS_RELEASE
   throw new Error(
     [
       `This node's data is too old for a rolling upgrade: it is from a release before ${version}, or the upgrade to ${version} was not finalised. The data has not been migrated. Do one of the following:`,
-      `- To upgrade without downtime, install ${version} on this node. Upgrade the other nodes to ${version}, and remove any upgrade hold. Then install this release again.`,
+      `- To upgrade without downtime, install ${version} (commit ${commit}) on this node. Upgrade the other nodes to the same build, and remove any upgrade hold. Then install this release again.`,
       '- To upgrade directly, make a backup, and stop every node. Then install this release on all of them, and start them with IPAM_UPGRADE_ALL_STOPPED=true. Only that backup can take you back.',
       '- If the other nodes have already been upgraded, start this one with IPAM_UPGRADE_ALL_STOPPED=true.',
       'See docs/operate/upgrade.md#upgrade-from-an-older-release.',

@@ -134,10 +134,11 @@ export function attentionReason(status: Status, item: Api.Attention): string | n
 
 /** Whether the node runs an older version than another member and needs an upgrade. */
 export function isOutdated({ program }: Member, { members }: Status): boolean {
-  const compare = new Intl.Collator('en', { numeric: true }).compare
-  return (
-    program !== null && members.some(other => other.program && compare(other.program, program) > 0)
-  )
+  const { compare } = new Intl.Collator('en', { numeric: true })
+  // A letter sorts after a hyphen, so the added one puts 2.1.0 after 2.1.0-dev.
+  const isNewer = (other: Member) =>
+    other.program && compare(`${other.program}z`, `${program}z`) > 0
+  return program !== null && members.some(isNewer)
 }
 
 /** A non-voter may not reach the other non-voters, and cannot tell a WAN outage from the loss of the voters. */

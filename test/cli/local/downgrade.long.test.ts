@@ -121,7 +121,7 @@ t.test('it changes nothing without --yes, and checks the options', async t => {
   ])
   t.match(await downgrade(directory, ...flags, '--yes'), {
     code: 0,
-    out: /1\. Install 2\.0\.0 before.*\n2\. Start the node/,
+    out: /1\. Install 2\.0\.0 \(commit 5f7c6f44c\) before.*\n2\. Start the node/,
   })
 })
 

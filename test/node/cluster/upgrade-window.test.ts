@@ -53,6 +53,14 @@ t.test('a member with older data is refused until the operator has confirmed onc
   await t.resolves(start(directory))
 })
 
+t.test('the refusal names the commit of the release to install', async t => {
+  const { version, commit } = PREVIOUS_RELEASE
+  const directory = await directoryWith(t, { schema: 18, commandVersion: 20, members: 3 })
+  await t.rejects(start(directory), {
+    message: `install ${version} (commit ${commit}) on this node`,
+  })
+})
+
 t.test('a member of the previous release is refused unless its upgrade is final', async t => {
   const final = { ...PREVIOUS_RELEASE, members: 3 }
   const held = await directoryWith(t, { ...final, commandVersion: COMMAND_VERSION_MIN - 1 })
