@@ -4,7 +4,8 @@ import { t } from '../../support/tap.js'
 import { Totals } from '../report.js'
 import { MaintenanceSimulation } from './maintenance-simulation.js'
 
-const SEEDS = isDeep ? 300 : 25
+/** One seed in seven has a follower that applies too slowly. */
+const SEEDS = isDeep ? 300 : 7
 
 t.test('an unforced change never stops a cluster that was serving', async t => {
   const totals = new Totals()

@@ -3,6 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { tierOf } from '../../runner/tiers.js'
+import { cases } from '../../support/depth.js'
 import { projectRoot } from '../../support/processes.js'
 import { t } from '../../support/tap.js'
 import { runSeed } from '../run-seed.js'
@@ -12,7 +13,7 @@ import { mutations } from './mutations.js'
 
 /** The tests of the single scenarios run lower seeds. */
 const FIRST_SEED = 1001
-const SEEDS = 5
+const SEEDS = cases(5)
 
 for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++)
   t.test(`npm run simulate -- --seed ${seed}`, async t => {
