@@ -32,6 +32,8 @@ export type ClientTask = {
   readonly networkId: string
   /** Pause between two allocations; default: none. */
   readonly pauseMs?: number
+  /** The pause is left out while this returns true. */
+  readonly isRushing?: () => boolean
   readonly onAllocated?: (one: AcknowledgedAllocation) => void
 }
 
@@ -64,7 +66,7 @@ export async function allocateUntil(signal: AbortSignal, task: ClientTask): Prom
       }
       break
     }
-    if (task.pauseMs !== undefined) await sleep(task.pauseMs)
+    if (task.pauseMs !== undefined && !task.isRushing?.()) await sleep(task.pauseMs)
   }
   return { allocations, retries, failures }
 }

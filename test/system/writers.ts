@@ -8,9 +8,17 @@ import {
 import { listAllocations, stateHashes } from './cluster-queries.js'
 import { until } from './until.js'
 
+/**
+ * A `pauseMs` for writers that accompany a test. Without a pause they take all processor time while the test waits for
+ * a node to start, and so prolong that wait.
+ */
+export const STEADY_PAUSE_MS = 200
+
 export type Writers = {
   /** Waits until so many further writes are acknowledged. */
   waitForMore(writes: number): Promise<void>
+  /** Runs `act` once the clients write without pauses, so that a fault meets requests in flight. */
+  atFullSpeed<T>(act: () => Promise<T>): Promise<T>
   /** Waits for the requests in flight. @returns one report per client */
   stop(): Promise<readonly ClientReport[]>
 }
@@ -25,18 +33,30 @@ export function startWriters(options: {
   const { clients, ...task } = options
   const controller = new AbortController()
   let acknowledged = 0
+  let isRushing = false
   const onAllocated = () => acknowledged++
   const running = Array.from({ length: clients }, (_, position) =>
     allocateUntil(controller.signal, {
       ...task,
       first: position % task.urls.length,
       onAllocated,
+      isRushing: () => isRushing,
     }),
   )
+  async function waitForMore(writes: number): Promise<void> {
+    const goal = acknowledged + writes
+    await until(`${writes} more writes are acknowledged`, async () => acknowledged >= goal)
+  }
   return {
-    async waitForMore(writes) {
-      const goal = acknowledged + writes
-      await until(`${writes} more writes are acknowledged`, async () => acknowledged >= goal)
+    waitForMore,
+    async atFullSpeed(act) {
+      isRushing = true
+      try {
+        await waitForMore(2 * clients)
+        return await act()
+      } finally {
+        isRushing = false
+      }
     },
     stop() {
       controller.abort()
