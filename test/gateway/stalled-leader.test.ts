@@ -11,9 +11,9 @@ import {
 } from '../support/gateway-cluster.js'
 import { t } from '../support/tap.js'
 
-async function stallLeader() {
+async function stallLeader(version = COMMAND_VERSION) {
   const cluster = new GatewayCluster({ hasExactStatus: false })
-  const { networkId } = await cluster.begin()
+  const { networkId } = await cluster.begin('10.0.0.0/24', version)
   const leader = await cluster.leader()
   leader.mainThread.stall()
   return { cluster, leader, networkId, follower: cluster.followersOf(leader)[0] as GatewayNode }
@@ -30,7 +30,7 @@ t.test("a follower's writes and reads are answered at once", async t => {
 t.test(
   'only a command that is newer than the version in use waits for the main thread',
   async t => {
-    const { cluster, leader, follower, networkId } = await stallLeader()
+    const { cluster, leader, follower, networkId } = await stallLeader(COMMAND_VERSION - 1)
     const newer = watch(follower.submit(allocate(networkId, 'newer'), { version: COMMAND_VERSION }))
     const usual = watch(follower.submit(allocate(networkId, 'usual')))
     await cluster.clock.run(100)

@@ -10,9 +10,10 @@ import { t } from '../support/tap.js'
 /** A command that was introduced in command version 2. */
 const VERSION_2_COMMAND: Command = { type: 'effects.switch', on: false }
 
+/** The cluster is still at command version 1. */
 async function startCluster() {
   const cluster = new GatewayCluster()
-  const { networkId } = await cluster.begin()
+  const { networkId } = await cluster.begin('10.0.0.0/24', 1)
   const leader = await cluster.leader()
   const [follower] = cluster.followersOf(leader)
   if (follower === undefined) throw new Error('three nodes have a follower')

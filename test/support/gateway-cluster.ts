@@ -42,8 +42,14 @@ export class GatewayCluster extends SimCluster<GatewayNode> {
     super(options, (world, nodeId) => new GatewayNode(world, nodeId, gateway))
   }
 
-  /** Starts and initializes the cluster, creates one network, and waits until every node has applied it. */
-  async begin(cidr = '10.0.0.0/24'): Promise<{ readonly networkId: number }> {
+  /**
+   * Starts and initializes the cluster, creates one network, and waits until every node has applied it.
+   * @param version the cluster's command version, which selects the rules of that release
+   */
+  async begin(
+    cidr = '10.0.0.0/24',
+    version = COMMAND_VERSION,
+  ): Promise<{ readonly networkId: number }> {
     await this.start()
     const leader = await this.leader()
     const members = this.nodes.map(({ nodeId }) => ({
@@ -54,7 +60,7 @@ export class GatewayCluster extends SimCluster<GatewayNode> {
     }))
     const clusterUuid = 'b5c0c2f4-0000-4000-8000-000000000001'
     await this.runUntilSettled(
-      leader.submit({ type: 'genesis', clusterId: 1, clusterUuid, members }),
+      leader.submit({ type: 'genesis', clusterId: 1, clusterUuid, members }, { version }),
     )
     const outcome = await this.runUntilSettled(leader.submit(createNetwork(cidr)))
     if (!outcome.ok || outcome.result.type !== 'network') throw new Error('no network was made')

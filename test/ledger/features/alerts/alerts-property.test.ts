@@ -4,6 +4,7 @@ import * as fc from 'fast-check'
 import {
   type Alert,
   type Allocation,
+  COMMAND_VERSION,
   type Command,
   Ledger,
   type LedgerImage,
@@ -68,7 +69,9 @@ const histories: fc.Arbitrary<readonly Step[]> = fc.array(
  * @param before the severity of each network's open alert at the previous review
  */
 function expectedAlerts(world: World, before: ReadonlyMap<number, string>): readonly string[] {
-  const networks = world.rows.image().networks.flatMap(({ id }) => {
+  const networks = world.rows.image().networks.flatMap(({ id, prefixLength }) => {
+    // A point-to-point link is expected to be full.
+    if (prefixLength >= 30) return []
     const figures = world.ledger.statistics(id)
     if (figures === null || figures.total === 0n) return []
     const percent = (100 * Number(figures.allocated)) / Number(figures.total)
@@ -111,9 +114,9 @@ function play(steps: readonly Step[], afterReview: (world: World) => void) {
   const world = new World(false)
   const log: Entry[] = []
   const outcomes: Outcome[] = []
-  const start = [GENESIS, network('10.0.0.0/28'), network('10.1.0.0/30'), network('10.2.0.0/31')]
+  const start = [GENESIS, network('10.0.0.0/28'), network('10.1.0.0/29'), network('10.2.0.0/30')]
   const send = (command: Command) => {
-    const request = world.request(command)
+    const request = world.request(command, { version: COMMAND_VERSION })
     outcomes.push(world.apply(request))
     log.push({ request, at: { revision: world.revision, timeMs: world.timeMs } })
   }
