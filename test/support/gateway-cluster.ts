@@ -19,6 +19,7 @@ import {
 import { memberIds, type RaftNodeOptions } from '../../src/raft/core/index.js'
 import type { SnapshotMark, SnapshotStore } from '../../src/raft/index.js'
 import { Store } from '../../src/store/index.js'
+import { withLazyStatements } from './lazy-statements.js'
 import { MemoryDisk } from './memory-log-store.js'
 import { NodeDiagnostics } from './node-diagnostics.js'
 import {
@@ -278,15 +279,13 @@ export class GatewayNode {
 
   #openStore(): Promise<Store> {
     const lists = { votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false }
-    return Store.open(
-      {
-        directory: ':memory:',
-        cachePagesBytes: CACHE_BYTES,
-        initialMembership: { voters: this.world.options.nodeIds, ...lists },
-        ...(this.#savedState === undefined ? {} : { image: this.#savedState }),
-      },
-      { log: this.record.log },
-    )
+    const options = {
+      directory: ':memory:',
+      cachePagesBytes: CACHE_BYTES,
+      initialMembership: { voters: this.world.options.nodeIds, ...lists },
+      ...(this.#savedState === undefined ? {} : { image: this.#savedState }),
+    }
+    return withLazyStatements(() => Store.open(options, { log: this.record.log }))
   }
 }
 

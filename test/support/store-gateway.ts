@@ -18,6 +18,7 @@ import {
 } from '../../src/ledger/index.js'
 import { type ChangeRow, encodeRequest, Store, type StoreView } from '../../src/store/index.js'
 import { copyEmptyStateTo } from './empty-state.js'
+import { withLazyStatements } from './lazy-statements.js'
 
 const START_MS = Date.UTC(2025, 10, 12, 10, 0, 0)
 const SYSTEM_ORIGIN = { actor: 'system', clientAddress: null, userAgent: null }
@@ -98,7 +99,9 @@ export class StoreGateway implements GatewayView {
     const options = { directory, cachePagesBytes: 4 << 20 }
     const log = { debug: quiet, info: quiet, warn: quiet, error: quiet }
     return new StoreGateway(
-      await Store.open({ ...options, initialMembership: membership }, { log }),
+      await withLazyStatements(() =>
+        Store.open({ ...options, initialMembership: membership }, { log }),
+      ),
       version,
       timeMs,
       clusterUuid,
