@@ -52,7 +52,7 @@ export {
   sourceResults,
 } from './plan/types.js'
 export type { NamedFile } from './read-files.js'
-export { type PackedDhcp, readInProcess } from './read-in-process.js'
+export { type OpenReader, type PackedDhcp, readInProcess } from './read-in-process.js'
 export { FileRefused } from './refusal.js'
 export type { AddressItem, Item } from './rows.js'
 export { rowTypes } from './rows.js'

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { PIECE_BYTES } from '../lib/index.js'
 import type { Choices } from './choices.js'
-import type { ReadAnswer } from './read-worker.js'
+import type { ReadAnswer } from './upload-reader.js'
 
 /** The most that is kept, measured as compressed rows and lists. */
 const KEPT_BYTES_MAX = 8 << 20

@@ -18,8 +18,8 @@ import { type ListPiece, unpackList } from './packed-list.js'
 import { PackedRows, type RowBatch } from './packed-rows.js'
 import type { FileMetadata } from './read-file.js'
 import type { NamedFile } from './read-files.js'
-import type { ReadAnswer, ReadQuestion, ReadWork } from './read-worker.js'
 import { FileRefused } from './refusal.js'
+import type { ReadAnswer, ReadQuestion, ReadWork } from './upload-reader.js'
 import type { FoundNames, NameQuestion } from './wanted-names.js'
 
 const ENTRY = new URL('./read-worker.js', import.meta.url)
@@ -31,7 +31,12 @@ type ReadFile = Omit<FileMetadata, 'dhcp'> & {
   readonly dhcp?: PackedDhcp
 }
 
+type Reader = Pick<CappedProcess<ReadQuestion, ReadAnswer>, 'ask' | 'close'>
+export type OpenReader = (work: ReadWork, signal: AbortSignal) => Reader
+
 type ReadOptions = {
+  /** Replaces the child process, and with it the caps. */
+  readonly openReader?: OpenReader | undefined
   readonly caps?: Caps
   /** The form's field of that name. */
   readonly included?: Uint8Array | undefined
@@ -69,7 +74,7 @@ async function askReader(
   files: readonly Part[],
   choices: Choices,
   signal: AbortSignal,
-  { caps = READING_CAPS, included = new Uint8Array(), lookUp }: ReadOptions,
+  { caps = READING_CAPS, included = new Uint8Array(), lookUp, openReader }: ReadOptions,
 ): Promise<ReadAnswer[]> {
   const otherCharactersMax = getHeapStatistics().heap_size_limit * OTHER_ROWS_HEAP_SHARE
   const work: ReadWork = {
@@ -78,7 +83,7 @@ async function askReader(
     choices,
     otherCharactersMax,
   }
-  const reader = new CappedProcess<ReadQuestion, ReadAnswer>(ENTRY, work, caps, signal)
+  const reader: Reader = openReader?.(work, signal) ?? new CappedProcess(ENTRY, work, caps, signal)
   try {
     for (const [part, { bytes }] of [...files, { bytes: included }].entries())
       for (let at = 0; at < bytes.length; at += PIECE_BYTES)

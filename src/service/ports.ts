@@ -10,6 +10,7 @@ import type {
   Workloads,
 } from '../auth/index.js'
 import type { GatewayView } from '../gateway/index.js'
+import type { OpenReader } from '../import/index.js'
 import type { Log, MemberSecrets } from '../lib/index.js'
 import type { StoreView } from '../store/index.js'
 import type { DhcpDesk } from './dhcp/dhcp-decisions.js'
@@ -168,6 +169,8 @@ export type ServiceDependencies = {
   readonly dhcp?: DhcpDesk
   /** Absent without the CA's key. */
   readonly admission?: Admission
+  /** Absent on a node, which parses each upload in a child process. */
+  readonly openReader?: OpenReader | undefined
   readonly clock: ServiceClock
   readonly log: Log
 }

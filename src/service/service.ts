@@ -18,6 +18,7 @@ import type { View } from './view.js'
 export class Service {
   readonly raft: RaftView
   readonly cluster: ClusterFacts
+  readonly openReader: ServiceDependencies['openReader']
   readonly secrets: Secrets
   readonly watchHub: WatchHub
   readonly memory: MemoryBudget
@@ -34,6 +35,7 @@ export class Service {
   ) {
     this.raft = internal.raft
     this.cluster = internal.cluster
+    this.openReader = internal.openReader
     this.memory = new MemoryBudget(options.memoryBudgetBytes, options.memoryWaitMs, internal.clock)
     this.heavyWork = new HeavyWorkQueue(internal.clock)
     this.previews = new PreviewBudget(this.memory, internal.clock)

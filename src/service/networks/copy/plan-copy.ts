@@ -40,7 +40,8 @@ export async function planCopy(
   const missingServers = await missingServerNotes(access, terms, copy)
   const text = `{"revision":0,"entries":${JSON.stringify(copy.entries.map(({ entry }) => entry))}}`
   const choices = { ...noChoices, nowMs: access.service.nowMs() }
-  const read = await readInProcess(new TextEncoder().encode(text), choices, signal)
+  const { openReader } = access.service
+  const read = await readInProcess(new TextEncoder().encode(text), choices, signal, { openReader })
   await access.read()
   const vrf = terms.vrf.name
   const cidrs = terms.pairs.map(({ to }) => formatCidr(to))

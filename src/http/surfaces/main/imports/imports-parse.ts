@@ -50,6 +50,7 @@ export async function parseUpload(call: Call, upload: Upload): ReturnType<typeof
   const allChoices = { ...choices, zonesHere, clusterUuid }
   const last = lastReadings.getOrInsertComputed(call.app, () => new LastReading())
   const file = await readInProcess(content, allChoices, whenClientGone(call), {
+    openReader: call.access.service.openReader,
     included: upload.included,
     reuse: { last, owner: call.access.callerKey },
     lookUp: async names => {
