@@ -25,22 +25,33 @@ export class SightingJob {
 
   /** Call when sightings were recorded, and when this node may have become the leader. */
   wake(): void {
-    const { clock, isLeader, log } = this.dependencies
+    const { clock, isLeader } = this.dependencies
     if (this.#isClosed || this.#cancel !== null || !isLeader()) return
-    this.#cancel = clock.after(SWEEP_EVERY_MS, async () => {
-      activities.switchTo('job sightings')
-      await runLoggingErrors(() => this.#sweep(), log, warning)
-      this.#cancel = null
-      if (this.#isClosed) return
-      const { sightings } = this.dependencies.reads.plan
-      const [any] = sightings.seenBefore(Number.MAX_SAFE_INTEGER, 1)
-      if (any !== undefined || sightings.scans().length > 0) this.wake()
-    })
+    this.#cancel = clock.after(SWEEP_EVERY_MS, () => void this.#runRound())
   }
 
   close(): void {
     this.#isClosed = true
     this.#cancel?.()
+  }
+
+  async #runRound(): Promise<void> {
+    activities.switchTo('job sightings')
+    let isDone = false
+    const round = async (): Promise<void> => {
+      await this.#sweep()
+      // This reads the state too, which throws once the disk has failed.
+      isDone = this.#isClosed || !this.#hasSightings()
+    }
+    await runLoggingErrors(round, this.dependencies.log, warning)
+    this.#cancel = null
+    if (!isDone) this.wake()
+  }
+
+  #hasSightings(): boolean {
+    const { sightings } = this.dependencies.reads.plan
+    const [any] = sightings.seenBefore(Number.MAX_SAFE_INTEGER, 1)
+    return any !== undefined || sightings.scans().length > 0
   }
 
   async #sweep(): Promise<void> {

@@ -49,3 +49,23 @@ t.test('it sweeps only when there is something to sweep, and sleeps without sigh
   node.reads = 0
   t.same([await sweeps(), node.reads], [0, 0])
 })
+
+t.test('a state that cannot be read is logged, and the round is repeated', async t => {
+  const clock = new SimClock()
+  const errors: unknown[] = []
+  const job = new SightingJob({
+    gateway: { submit: () => Promise.reject(new Error('nothing is submitted')) },
+    get reads(): never {
+      throw new Error('the disk has failed')
+    },
+    isLeader: () => true,
+    effectsOff: () => false,
+    entryTimeMs: () => 0,
+    clock: clock.node(),
+    log: { warn: fields => errors.push(fields) },
+  })
+  t.teardown(() => job.close())
+  job.wake()
+  for (let minute = 0; minute < 2; minute++) await clock.run(60_001)
+  t.same(errors, Array(2).fill({ error: 'Error: the disk has failed' }))
+})
