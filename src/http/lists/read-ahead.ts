@@ -29,7 +29,7 @@ export async function* readAhead(
   const buffer = new ReadAhead(options)
   const cancel = clock.after(options.aheadAfterMs, () => buffer.spillToFile())
   try {
-    buffer.fill(chunks)
+    void buffer.fill(chunks)
     yield* buffer.read()
   } finally {
     cancel()
@@ -64,20 +64,14 @@ class ReadAhead {
     if (this.#fillState !== 'running') this.#closeFile()
   }
 
-  fill(chunks: Chunks): void {
-    this.#fill(chunks)
-      .then(
-        () => {
-          this.#fillState = 'done'
-        },
-        (error: unknown) => {
-          this.#fillState = { error }
-        },
-      )
-      .then(() => {
-        if (this.#isClosed) this.#closeFile()
-        this.#notify()
-      })
+  /** Never rejects: `read` throws the error. */
+  async fill(chunks: Chunks): Promise<void> {
+    this.#fillState = await this.#fill(chunks).then(
+      () => 'done' as const,
+      (error: unknown) => ({ error }),
+    )
+    if (this.#isClosed) this.#closeFile()
+    this.#notify()
   }
 
   async *read(): AsyncGenerator<Chunk, void, void> {
@@ -133,7 +127,8 @@ class ReadAhead {
 
   #closeFile(): void {
     const file = this.#file
-    if (file !== null) void poolTurns.files.run(() => file.close())
+    // Closing can report a late write error, which no longer matters because nobody reads the file.
+    if (file !== null) poolTurns.files.run(() => file.close()).catch(() => {})
   }
 
   #notify(): void {
