@@ -1,5 +1,6 @@
 // The two requests that read record sets from ipam. They turn every doubtful answer into an error that names its cause.
 import { type Api, type ApiRequest, type Client, RefusedError } from '../client/index.js'
+import { orAborted } from '../lib/index.js'
 import { DoubtfulNamesError } from './record-set.js'
 
 /** The zones' names travel in the URL, and a node accepts 16 KB for all of a request's headers. */
@@ -52,7 +53,7 @@ export class WantedRequests {
   ): Promise<Body> {
     signal.throwIfAborted()
     const sent = this.client.callWithHeaders<Body | undefined>({ ...request, method: 'GET' })
-    const { answer } = await untilAborted(sent, signal).catch(error => {
+    const { answer } = await orAborted(sent, signal).catch(error => {
       throw explain(error)
     })
     if (answer === undefined || !Array.isArray(answer?.names)) throw malformedError()
@@ -71,12 +72,4 @@ function explain(error: unknown): unknown {
 
 function malformedError(): DoubtfulNamesError {
   return new DoubtfulNamesError("the server's answer is not a complete list of record sets")
-}
-
-function untilAborted<Value>(work: Promise<Value>, signal: AbortSignal): Promise<Value> {
-  return new Promise((resolve, reject) => {
-    const onAbort = (): void => reject(signal.reason)
-    signal.addEventListener('abort', onAbort, { once: true })
-    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', onAbort))
-  })
 }

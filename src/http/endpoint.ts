@@ -96,12 +96,12 @@ export class Endpoint {
       const search = queryStart < 0 ? '' : url.slice(queryStart + 1)
       const query = this.#safety?.parseQuery(search, this.#parseQuery) ?? this.#parseQuery(search)
       if (this.route.reads && queryStart >= 0) call.consistency = consistencyOf(query)
-      const pathLookup = this.#cidrs?.replaceInPath(call, query)
-      if (pathLookup) await pathLookup
+      const pathLookup = this.#cidrs?.replaceInPath(call, query) ?? null
+      if (pathLookup !== null) await pathLookup
       const pendingBody = this.#readBody(call, query)
       const body = pendingBody === null ? undefined : await pendingBody
-      const fieldLookup = this.#cidrs?.replaceInFields(call, query, body)
-      if (fieldLookup) await fieldLookup
+      const fieldLookup = this.#cidrs?.replaceInFields(call, query, body) ?? null
+      if (fieldLookup !== null) await fieldLookup
       const handle = () =>
         (call.isDryRun ? answerUnderDryRunPrefix : answerOf)(this.route, call, { query, body })
       const admission = queryStart >= 0 && call.isRepeatable ? admitRead(call) : null

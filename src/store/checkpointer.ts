@@ -138,12 +138,13 @@ export class Checkpointer {
   }
 
   #schedule(): void {
-    this.#cancelTimer = this.#dependencies.clock.after(this.#options.intervalMs, async () => {
-      const { appliedIndex, slots } = this.#dependencies
+    const { clock, appliedIndex, slots } = this.#dependencies
+    const tick = async (): Promise<void> => {
       if (appliedIndex() > this.#durableIndex || slots.isHeld)
         await this.#runExclusive(() => this.#periodicCheckpoint())
       if (!this.#isStopped) this.#schedule()
-    })
+    }
+    this.#cancelTimer = clock.after(this.#options.intervalMs, () => void tick())
   }
 
   async #periodicCheckpoint(): Promise<void> {

@@ -153,7 +153,8 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     this.#assertUsable()
     assert(!this.isLoading, 'nothing is applied while the ledger loads')
     const { appliedIndex, pauseEnded } = this.#live
-    if (pauseEnded) return pauseEnded.then(() => (this.#isClosed ? undefined : this.apply(entries)))
+    if (pauseEnded !== null)
+      return pauseEnded.then(() => (this.#isClosed ? undefined : this.apply(entries)))
     const unapplied = entries.filter(entry => entry.index > appliedIndex)
     if (unapplied.length === 0) return undefined
     // Split the batch at the index that `hashAt` is waiting for, so the hash sees exactly that state.

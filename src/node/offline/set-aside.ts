@@ -105,6 +105,7 @@ export async function whileReplacing<T>(
       `${directory} is not a node's data directory (it contains ${unknown.slice(0, 5).join(', ')}), so nothing was moved. Check --data-dir.`,
     )
   // Even a failed attempt to take the lock creates files.
+  // biome-ignore lint/nursery/noMisusedPromises: `finally` waits for the promise
   const lock = await DirectoryLock.take(directory).finally(() =>
     inheritOwner(join(directory, 'lock')),
   )

@@ -175,7 +175,7 @@ function closeRefused(
   step: HandshakeStep & { type: 'refused' },
 ): void {
   if (step.send !== null) socket.send(step.send)
-  closeGracefully(socket, context)
+  void closeGracefully(socket, context)
   // `by`: which side refused.
   const { refusal, by, peer } = step
   context.counters.handshakesRefused += 1

@@ -258,7 +258,7 @@ export class PeerListener {
     const { counters, refusals, policy } = this.#context
     const { refusal, by, peer } = step
     ws.off('message', onMessage)
-    closeGracefully(ws, this.#context)
+    void closeGracefully(ws, this.#context)
     counters.handshakesRefused += 1
     const name = peer === null ? (socket.remoteAddress ?? 'unknown') : `node ${peer.nodeId}`
     refusals.report({ refusal, by, direction: 'accepted', peer: name })

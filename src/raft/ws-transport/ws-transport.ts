@@ -296,9 +296,9 @@ export class WsTransport implements Transport {
     this.#report(nodeId, false)
     const peer = this.#peers.get(nodeId)
     this.#peers.delete(nodeId)
-    peer?.link.close()
+    void peer?.link.close()
     if (!isRemoved) return
-    this.#incoming.get(nodeId)?.close()
+    void this.#incoming.get(nodeId)?.close()
     this.#incoming.delete(nodeId)
     this.#traffic.delete(nodeId)
   }
@@ -368,7 +368,7 @@ export class WsTransport implements Transport {
     this.#incoming.delete(nodeId)
     if (!this.#peers.has(nodeId)) this.#traffic.delete(nodeId)
     this.#context.counters.linksBroken += 1
-    link?.close()
+    void link?.close()
     this.#onLost(nodeId)
     this.#peers.get(nodeId)?.link.probe()
   }

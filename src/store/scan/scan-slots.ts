@@ -1,5 +1,5 @@
 // Limits running and queued scans (long reads). Each running scan holds a read transaction, which blocks WAL resets.
-import { type Deferred, deferred } from '../../lib/index.js'
+import { type Deferred, deferred, orAborted } from '../../lib/index.js'
 
 /** A scan was rejected or timed out. */
 export class ScanError extends Error {
@@ -62,7 +62,7 @@ export class ScanSlots {
    */
   async takeBriefly(signal: AbortSignal): Promise<() => void> {
     signal.throwIfAborted()
-    while (this.#isHeld && this.#active === 0) await this.#untilResumed(signal)
+    while (this.#isHeld && this.#active === 0) await orAborted(this.#resumed.promise, signal)
     this.#briefReaders++
     let isTaken = true
     return () => {
@@ -97,18 +97,6 @@ export class ScanSlots {
     this.#resumed.resolve()
     this.#resumed = deferred<void>()
     this.#admit()
-  }
-
-  async #untilResumed(signal: AbortSignal): Promise<void> {
-    const waiter = deferred<void>()
-    const onAbort = () => waiter.reject(signal.reason)
-    signal.addEventListener('abort', onAbort, { once: true })
-    this.#resumed.promise.then(() => waiter.resolve())
-    try {
-      await waiter.promise
-    } finally {
-      signal.removeEventListener('abort', onAbort)
-    }
   }
 
   /** `#admit` takes the slot on the waiter's behalf, so no other scan can jump the queue. */

@@ -329,7 +329,7 @@ export class StateSearchIndex implements SearchIndex {
   startIndexing(): void {
     if (this.#cancelCatchUpTimer !== null || this.#closing.signal.aborted) return
     const { clock, progress, log } = this.#dependencies
-    this.#cancelCatchUpTimer = clock.after(this.#pauseMs, async () => {
+    const tick = async (): Promise<void> => {
       try {
         const now = progress()
         const isDue = !this.#burstPause.shouldWait(now) && now.appliedIndex !== this.#caughtUpIndex
@@ -341,6 +341,7 @@ export class StateSearchIndex implements SearchIndex {
       }
       this.#cancelCatchUpTimer = null
       this.startIndexing()
-    })
+    }
+    this.#cancelCatchUpTimer = clock.after(this.#pauseMs, () => void tick())
   }
 }
