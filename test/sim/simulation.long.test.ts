@@ -1,12 +1,12 @@
 // Tests the simulator itself and runs it on fixed seeds. A failing seed prints its replay command.
 
 import type { Test } from 'tap'
-import { testSeed } from '../support/depth.js'
+import { cases, isDeep, testSeed } from '../support/depth.js'
 import { foundSeedsOf } from '../support/found-seeds.js'
 import { createNetwork } from '../support/gateway-cluster.js'
 import { seededRandom } from '../support/sim-clock.js'
 import { t } from '../support/tap.js'
-import { randomPlan } from './plan.js'
+import { type Plan, randomPlan } from './plan.js'
 import { emptyReport, type SeedReport } from './report.js'
 import { ProcessRunner } from './runner.js'
 import { type Summary, simulate } from './simulate.js'
@@ -14,7 +14,7 @@ import { Simulation } from './simulation.js'
 import { World } from './world/world.js'
 
 /** Further seeds run in mutations/seeds.long.test.ts. */
-const SEEDS = 3
+const SEEDS = cases(3)
 
 // The limit is for a busy machine.
 t.setTimeout(1_200_000)
@@ -57,9 +57,10 @@ t.test('no fault violates an invariant in a cluster with non-voters', async t =>
 })
 
 t.test('the same seed gives the same trace', async t => {
-  const first = await new Simulation(4).run()
-  const second = await new Simulation(4).run()
-  t.ok(first.trace.length > 100, 'something happened')
+  const shorten = (plan: Plan): Plan => (isDeep ? plan : { ...plan, faultyMs: plan.faultyMs / 4 })
+  const first = await new Simulation(4, shorten).run()
+  const second = await new Simulation(4, shorten).run()
+  t.ok(first.trace.length > (isDeep ? 100 : 25), 'something happened')
   t.same(second.trace, first.trace)
 })
 

@@ -1,4 +1,6 @@
-// The seeds with which `npm run soak` found a fault. The tests run them beside their fixed ones.
+// The seeds with which `npm run soak` found a fault. At full depth, the tests run them beside their fixed ones.
+// A seed repeats its fault only until a generator or rule changes, so each fault of the product also has a direct test.
+import { isDeep } from './depth.js'
 
 export type SoakKind = 'walk' | 'model' | 'simulator' | 'kill' | 'stall' | 'disk-faults'
 
@@ -48,7 +50,10 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
   ],
 }
 
-/** None if IPAM_TEST_SEED is set: that asks for one seed, to try it or to repeat its failure. */
+/**
+ * None if IPAM_TEST_SEED is set: that asks for one seed, to try it or to repeat its failure. The release tier repeats
+ * a caller only if that file itself imports `isDeep` or the like.
+ */
 export function foundSeedsOf(kind: SoakKind): readonly number[] {
-  return process.env.IPAM_TEST_SEED === undefined ? foundSeeds[kind] : []
+  return isDeep && process.env.IPAM_TEST_SEED === undefined ? foundSeeds[kind] : []
 }

@@ -2,12 +2,12 @@
 
 import type { Test } from 'tap'
 import { COMMAND_VERSION, PROMISE_VERSION } from '../../../src/ledger/index.js'
-import { testSeed } from '../../support/depth.js'
+import { atFullDepth, isDeep, testSeed } from '../../support/depth.js'
 import { foundSeedsOf } from '../../support/found-seeds.js'
 import { t } from '../../support/tap.js'
 import { walk } from './walk.js'
 
-const EPISODES = 40
+const EPISODES = isDeep ? 40 : 2
 /** Each test seed has episodes of its own, beyond those of episodes.long.test.ts. */
 const FIRST_SEED = 1000 * testSeed
 
@@ -32,28 +32,35 @@ t.test('no command breaks anything', t => checkEpisodes(t, FIRST_SEED, EPISODES)
 for (const seed of foundSeedsOf('walk'))
   t.test(`seed ${seed} finds its fault no more`, t => checkEpisodes(t, seed, 1))
 
-t.test('a bug of command version 8 is found, and shrunk to a few commands', async t => {
-  const { failures } = await walk({
-    seed: 21,
-    version: 8,
-    isOver: ({ episodes }) => episodes >= 2000,
-    keepsGoing: false,
-    print: line => t.comment(line),
-  })
-  t.equal(failures.length, 1)
-  t.ok(failures.every(({ steps }) => steps.length <= 20))
-})
+// These two test the walk, and not the ledger.
+atFullDepth(t)?.test(
+  'a bug of command version 8 is found, and shrunk to a few commands',
+  async t => {
+    const { failures } = await walk({
+      seed: 21,
+      version: 8,
+      isOver: ({ episodes }) => episodes >= 2000,
+      keepsGoing: false,
+      print: line => t.comment(line),
+    })
+    t.equal(failures.length, 1)
+    t.ok(failures.every(({ steps }) => steps.length <= 20))
+  },
+)
 
-t.test('before promises were logged, a static device could lose its address', async t => {
-  const { failures } = await walk({
-    seed: 1,
-    version: PROMISE_VERSION - 1,
-    isOver: ({ episodes }) => episodes >= 400,
-    keepsGoing: false,
-    print: line => t.comment(line),
-  })
-  const [failure] = failures
-  t.match(failure?.error.message, /freed an address that a device still uses/)
-  t.ok(failure?.steps.some(({ command }) => command.type === 'dhcp.promise'))
-  t.ok(Number(failure?.steps.length) <= 15)
-})
+atFullDepth(t)?.test(
+  'before promises were logged, a static device could lose its address',
+  async t => {
+    const { failures } = await walk({
+      seed: 1,
+      version: PROMISE_VERSION - 1,
+      isOver: ({ episodes }) => episodes >= 400,
+      keepsGoing: false,
+      print: line => t.comment(line),
+    })
+    const [failure] = failures
+    t.match(failure?.error.message, /freed an address that a device still uses/)
+    t.ok(failure?.steps.some(({ command }) => command.type === 'dhcp.promise'))
+    t.ok(Number(failure?.steps.length) <= 15)
+  },
+)

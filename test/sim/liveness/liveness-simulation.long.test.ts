@@ -4,7 +4,8 @@ import { t } from '../../support/tap.js'
 import { Totals } from '../report.js'
 import { LivenessSimulation } from './liveness-simulation.js'
 
-const SEEDS = isDeep ? 300 : 50
+/** One seed in six has non-voters. */
+const SEEDS = isDeep ? 300 : 6
 
 t.test('a majority serves reads and writes in time, although the faults never heal', async t => {
   const totals = new Totals()

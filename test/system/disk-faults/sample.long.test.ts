@@ -1,5 +1,6 @@
 // The disk faults that once lost data. The release tier adds a seeded sample, and `npm run disk-faults` runs more.
 
+import { isDeep } from '../../support/depth.js'
 import { foundSeedsOf } from '../../support/found-seeds.js'
 import { ipamProgram } from '../../support/processes.js'
 import { t } from '../../support/tap.js'
@@ -7,15 +8,20 @@ import { canFailCalls, type Fault } from './faulty-disk.js'
 import { describeFault, Judge } from './judge.js'
 import { type ScenarioName, scenarios } from './scenarios.js'
 
-const known: readonly (readonly [ScenarioName, Fault])[] = [
+type Case = readonly [ScenarioName, Fault]
+
+/** One fault of a running node, and one of each command that needs only a single node. */
+const always: readonly Case[] = [
   ['work', { call: 'write', area: 'state', nth: 1, lasts: 'once', error: 'ENOSPC' }],
-  ['work', { call: 'write', area: 'state', nth: 70, lasts: 'once', error: 'ENOSPC' }],
-  ['recover', { call: 'write', area: 'state', nth: 60, lasts: 'from then on', error: 'ENOSPC' }],
   ['restore', { call: 'open', area: 'state', nth: 9, lasts: 'from then on', error: 'EIO' }],
   [
     'init of an unused node',
     { call: 'rename', area: 'other', nth: 3, lasts: 'once', error: 'EIO' },
   ],
+]
+const atFullDepthOnly: readonly Case[] = [
+  ['work', { call: 'write', area: 'state', nth: 70, lasts: 'once', error: 'ENOSPC' }],
+  ['recover', { call: 'write', area: 'state', nth: 60, lasts: 'from then on', error: 'ENOSPC' }],
   [
     'snapshot, received',
     { call: 'rename', area: 'other', nth: 2, lasts: 'from then on', error: 'EIO' },
@@ -29,7 +35,7 @@ t.test(
   async t => {
     const judge = new Judge(ipamProgram())
     t.teardown(() => judge.close())
-    for (const [scenario, fault] of known) {
+    for (const [scenario, fault] of isDeep ? [...always, ...atFullDepthOnly] : always) {
       const verdict = await judge.run(scenario, fault)
       t.equal(verdict.wrong, null, `${scenario}: ${describeFault(verdict)}`)
       t.not(verdict.failedCall, null, 'the fault was reached')
