@@ -64,17 +64,25 @@ conda() {
 # The upgrade tests and test/programs compare with the last release.
 build_last_release() { node bin/build-release.mjs >"$notes/older-program"; }
 
-# install_and_build [COMMAND]: the command installs further programs. Exits if anything could not be installed.
+# install_and_build [COMMAND]: starts the installations, and builds. The command installs further programs.
+installers=()
 install_and_build() {
-  # The installations mostly wait for the network and the disk, so they run in the background during the build.
+  # The installations mostly wait for the network and the disk, so they run in the background.
   if [ "${#missing[@]}" -gt 0 ]; then
     echo "ci: installing ${missing[*]}"
     install "Debian's packages" apt_install "${missing[@]}" &
+    installers+=($!)
   fi
   install 'the last release' build_last_release &
+  installers+=($!)
   "$@" &
+  installers+=($!)
   npm run build # If it fails, npm test tries again and reports it.
-  wait
+}
+
+# Exits if anything could not be installed.
+await_installations() {
+  wait "${installers[@]}"
   if [ -s "$notes/not-installed" ]; then
     cat "$notes/not-installed"
     echo "0 passed, $(wc -l <"$notes/not-installed") failed"
@@ -88,7 +96,7 @@ install_and_build() {
 run_tests() {
   step "npm test $* on Node $(node --version)"
   runs_started=$((runs_started + 1))
-  npm test -- --costs "$@" 2>&1 | tee -a "$log" || status=1
+  npm test -- "$@" 2>&1 | tee -a "$log" || status=1
 }
 
 finish() {
@@ -104,11 +112,9 @@ finish() {
   fi
   if [ "$status" -ne 0 ] && [ "$failed" -eq 0 ]; then failed=1; fi
   if [ "$failed" -ne 0 ]; then status=1; fi
-  # For those who see only the end of the output: the steps, the slowest files, what was skipped, and the start of each failure.
+  # For those who see only the end of the output: the steps, the groups' times, what was skipped, and the start of each failure.
   cat "$notes/steps"
-  echo 'ci: the ten slowest files, in seconds of CPU time and wall time'
-  grep -E '^( *[0-9]+\.[0-9]{2}){2}  ' "$log" | sort -rn | head -n 10
-  grep -E '^(group |figure: |skipped, as )' "$log"
+  grep -E '^(group |figure: |resumed: |skipped, as )' "$log"
   # The details of a failure begin with `FAILED`, and end with the command that repeats it.
   awk '/^FAILED  / { text = ""; count = 0 }
     count++ < 10 { text = text $0 "\n" }

@@ -1,7 +1,6 @@
 // Reports the CPU time of a test run by file and by group, so that the tiers stay within their budgets.
+import type { Cost, Depth } from './durations.js'
 import { GROUPS, groupOf, nameOf } from './tiers.js'
-
-export type Cost = { readonly file: string; readonly wallMs: number; readonly cpuMs: number }
 
 const MINUTE_MS = 60_000
 
@@ -13,14 +12,14 @@ export function fileCostLines(costs: readonly Cost[]): string[] {
   return ['     CPU    wall  seconds by file', ...lines]
 }
 
-/** An exceeded budget only warns, because machines differ. The budgets do not apply at full depth. */
-export function groupCostLines(costs: readonly Cost[], isFullDepth: boolean): string[] {
+/** A group's budget only warns; limits.ts enforces the limits of single files. Only the release tier has a budget at full depth. */
+export function groupCostLines(costs: readonly Cost[], depth: Depth): string[] {
   return GROUPS.flatMap(({ name, tier, cpuMinutesMax }) => {
     const own = costs.filter(({ file }) => groupOf(file) === name)
     if (own.length === 0) return []
     const minutes = own.reduce((sum, { cpuMs }) => sum + cpuMs, 0) / MINUTE_MS
     const line = `group ${name}: ${own.length} files, ${minutes.toFixed(1)} CPU minutes`
-    const hasBudget = !isFullDepth || tier === 'release'
+    const hasBudget = depth === 'normal' || tier === 'release'
     const isOver = hasBudget && minutes > cpuMinutesMax
     return isOver ? `${line}; warning: its budget is ${cpuMinutesMax}` : line
   })

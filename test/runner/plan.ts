@@ -1,5 +1,6 @@
 // Chooses the test files of a run, and decides which of them run in parallel.
 import { readdirSync, readFileSync } from 'node:fs'
+import type { Duration, Durations } from './durations.js'
 import { groupOf, nameOf, tierOf } from './tiers.js'
 
 export type TestFile = {
@@ -25,8 +26,8 @@ export type Round = { readonly files: readonly string[]; readonly workerCount: n
 
 /** First line of a test that fails if it has to wait for a CPU, such as one that floods a cluster. */
 const RUNS_ALONE = '// Runs alone: '
-/** First line of a test that takes minutes, and would otherwise run on its own at the end. */
-const STARTS_FIRST = '// Starts first: '
+/** Assumed for a file that has no recorded time, so that it does not start last. */
+const UNKNOWN: Duration = [5, 10]
 const CAN_RECORD = /support\/(recording|generated-page)\.js/
 const HAS_FULL_DEPTH = /\b(cases|runs|isDeep|atFullDepth)\b.* from '.*\/depth\.js'/
 
@@ -57,30 +58,43 @@ export function chooseFiles(
 }
 
 /**
- * Files are dealt out in turn, so that each shard gets a part of the slow folders.
+ * Each file, from the most expensive on, goes to the shard that has the least CPU time so far.
  * @param shard such as `1/3`
  * @returns null if `shard` is invalid
  */
-export function shardOf(files: readonly TestFile[], shard: string): TestFile[] | null {
+export function shardOf(
+  files: readonly TestFile[],
+  shard: string,
+  durations: Durations,
+): TestFile[] | null {
   const [number = 0, count = 0] = /^\d+\/\d+$/.test(shard) ? shard.split('/').map(Number) : []
   if (number < 1 || number > count) return null
-  return files.filter((_, position) => position % count === number - 1)
+  // The recorded times are rounded, and even the shortest file costs something.
+  const cpuOf = ({ path }: TestFile): number => (durations[nameOf(path)] ?? UNKNOWN)[0] + 0.05
+  const totals = new Array<number>(Math.min(count, files.length)).fill(0)
+  return files
+    .toSorted((a, b) => cpuOf(b) - cpuOf(a))
+    .filter(file => {
+      const least = Math.min(...totals)
+      const index = totals.indexOf(least)
+      totals[index] = least + cpuOf(file)
+      return index === number - 1
+    })
 }
 
-export function planRounds(files: readonly TestFile[], cpuCount: number): Round[] {
+/** The longest files start first, so that all workers finish at about the same time. */
+export function planRounds(
+  files: readonly TestFile[],
+  cpuCount: number,
+  durations: Durations,
+): Round[] {
+  const wallOf = ({ path }: TestFile): number => (durations[nameOf(path)] ?? UNKNOWN)[1]
   const alone = files.filter(({ source }) => source.startsWith(RUNS_ALONE))
-  const others = files.filter(file => !alone.includes(file)).sort((a, b) => rankOf(a) - rankOf(b))
+  const others = files.filter(file => !alone.includes(file)).sort((a, b) => wallOf(b) - wallOf(a))
   const rounds = [
     { files: alone.map(({ path }) => path), workerCount: 1 },
     // Tests wait for timers, disks and other processes, so there are more workers than CPUs.
     { files: others.map(({ path }) => path), workerCount: cpuCount + 1 },
   ]
   return rounds.filter(round => round.files.length > 0)
-}
-
-/** Short files come last, so that all workers finish at about the same time. */
-function rankOf({ path, source }: TestFile): number {
-  if (source.startsWith(STARTS_FIRST)) return 0
-  if (groupOf(path) === 'quick') return 3
-  return groupOf(path) === 'integration' ? 2 : 1
 }

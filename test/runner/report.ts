@@ -1,6 +1,8 @@
 // The output of a test run: a progress line, then each failure with its location and a command that reruns it.
 import type { Result } from 'tap-parser'
-import { type Cost, fileCostLines, groupCostLines } from './costs.js'
+import { fileCostLines, groupCostLines } from './costs.js'
+import type { Cost, Depth } from './durations.js'
+import { CURE, type Excess } from './limits.js'
 import { isAllowedInCi, type Skip } from './skips.js'
 import { nameOf } from './tiers.js'
 
@@ -26,7 +28,8 @@ export class Report {
   private failed = 0
   private readonly failures: string[] = []
   private readonly skipped: Skip[] = []
-  private readonly costs: Cost[] = []
+  private readonly incomplete = new Set<string>()
+  readonly costs: Cost[] = []
 
   constructor(
     private readonly out: Output,
@@ -58,12 +61,17 @@ export class Report {
     this.failure(why, `  again: node dist/test/runner/run-files.js ${files.join(' ')}\n`)
   }
 
+  tooSlow({ file, message }: Excess): void {
+    const cure = CURE.map(line => `    ${line}\n`).join('')
+    this.failure(message, `${cure}  alone: npm test -- ${nameOf(file)}\n`)
+  }
+
   /** Prints the summary; with `costs`, also how long each file took. */
-  end({ costs }: { readonly costs: boolean }): void {
+  end({ costs, depth }: { readonly costs: boolean; readonly depth: Depth }): void {
     this.write('')
     const lines = [
       ...(costs ? fileCostLines(this.costs) : []),
-      ...groupCostLines(this.costs, process.env.IPAM_TEST_DEPTH === 'full'),
+      ...groupCostLines(this.costs, depth),
     ]
     this.write(`\n${lines.join('\n')}\n`)
     for (const failure of this.failures) this.write(failure)
@@ -75,10 +83,16 @@ export class Report {
     )
   }
 
+  /** Whether the file skipped a test that CI requires, as when a program is missing. */
+  isIncomplete(file: string): boolean {
+    return this.incomplete.has(file)
+  }
+
   private skip({ fullname, name, skip, todo }: Result): void {
     const [path = ''] = fullname.split(' > ')
     const given = skip || todo
     const skipped = { file: nameOf(path), reason: typeof given === 'string' ? given : name }
+    if (!isAllowedInCi(skipped)) this.incomplete.add(path)
     if (!this.run.forbidsSkips || isAllowedInCi(skipped)) return void this.skipped.push(skipped)
     const cure = 'CI skips only what test/runner/skips.ts lists.'
     this.failure(`${name}: skipped, as ${skipped.reason}`, `  at ${path}\n    ${cure}\n`)

@@ -50,6 +50,8 @@ for (const event of ['uncaughtException', 'unhandledRejection'] as const) {
   })
 }
 
+// Coverage is measured in this process only. Its children run the bundle, whose coverage nobody reads.
+delete process.env.NODE_V8_COVERAGE
 const environment = { ...process.env }
 
 /** So that a variable set by one file, such as one that turns off certificate checks, does not reach the next. */

@@ -156,7 +156,7 @@ t.test('a skip names its reason, and fails in CI unless it is listed', async t =
       { fileCount: 1, forbidsSkips },
     )
     await run(t, sources, report)
-    report.end({ costs: false })
+    report.end({ costs: false, depth: 'normal' })
     return { ok: report.ok, text }
   }
   t.match(await reported(false), {

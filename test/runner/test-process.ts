@@ -4,7 +4,7 @@ import type { Duplex, Readable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
 import { Parser, type Result } from 'tap-parser'
 import { hideExtraCertificates } from '../support/extra-certificates.js'
-import type { Cost } from './costs.js'
+import type { Cost } from './durations.js'
 import { LEFT_OPEN } from './open-resources.js'
 import { tierOf } from './tiers.js'
 
@@ -24,7 +24,7 @@ const QUICK_NODE_FLAGS = [...NODE_FLAGS, '--no-turbo-inlining']
 export type Listener = {
   /** Called for each assertion. */
   readonly onResult: (result: Result) => void
-  readonly onFileEnd: () => void
+  readonly onFileEnd: (file: string, hasPassed: boolean) => void
   /** How long a file took. */
   readonly onCost: (cost: Cost) => void
   /** A test has reported a measurement, with `t.comment('figure: …')`. */
@@ -80,14 +80,16 @@ function runProcess(
   })
   // Each file is one top-level test. Any other result up there was printed by the code under test.
   const strays: string[] = []
-  parser.on('assert', ({ name }: Result) => {
+  parser.on('assert', ({ name, ok }: Result) => {
     if (name !== files[filesEnded]) return void strays.push(`${files[filesEnded]}: ${name}`)
     filesEnded += 1
-    listener.onFileEnd()
+    listener.onFileEnd(name, ok)
   })
   parser.on('comment', (comment: string) => {
     const [, wallMs, cpuMs, file] = /^# took: (\d+) ms, (\d+) ms of CPU, (.*)/.exec(comment) ?? []
-    if (file) listener.onCost({ file, wallMs: Number(wallMs), cpuMs: Number(cpuMs) })
+    if (file === undefined) return
+    const isFirst = file === files[0]
+    listener.onCost({ file, wallMs: Number(wallMs), cpuMs: Number(cpuMs), isFirst })
   })
   parser.on('line', (line: string) => {
     const figure = /^ *# (figure: .*)/.exec(line)?.[1]

@@ -11,6 +11,19 @@ type Group = {
   readonly cpuMinutesMax: number
 }
 
+/** The limit of a file of the quick or long tier. Its child processes count. */
+export const CPU_SECONDS_MAX = { plain: 5, withNodes: 20 } as const
+
+type Exception = { readonly cpuSeconds: number; readonly why: string }
+
+/** The files that have a higher limit. */
+export const LIMIT_EXCEPTIONS: Readonly<Record<string, Exception>> = {
+  'system/upgrade.long': {
+    cpuSeconds: 120,
+    why: 'CI keeps the rolling upgrade and its rollback, whatever they cost.',
+  },
+}
+
 /** A file belongs to the first group of its tier that matches. */
 export const GROUPS: readonly Group[] = [
   { name: 'quick', tier: 'quick', cpuMinutesMax: 3 },
@@ -18,22 +31,22 @@ export const GROUPS: readonly Group[] = [
     name: 'simulations',
     tier: 'long',
     pattern: /^(sim\/|ledger\/(walk\/|model)|system\/disk-faults\/)/,
-    cpuMinutesMax: 8,
+    cpuMinutesMax: 2.5,
   },
   {
     name: 'acceptance',
     tier: 'long',
     pattern: /^(acceptance\/|system\/installed-package)/,
-    cpuMinutesMax: 7,
+    cpuMinutesMax: 1,
   },
-  { name: 'system', tier: 'long', pattern: /^(system|programs)\//, cpuMinutesMax: 18 },
+  { name: 'system', tier: 'long', pattern: /^(system|programs)\//, cpuMinutesMax: 5 },
   {
     name: 'smoke',
     tier: 'long',
     pattern: /^(web\/|netbox\/|dhcp\/clients|dns\/(secondaries|update\/update-owners))/,
-    cpuMinutesMax: 6,
+    cpuMinutesMax: 1,
   },
-  { name: 'integration', tier: 'long', cpuMinutesMax: 20 },
+  { name: 'integration', tier: 'long', cpuMinutesMax: 13 },
   { name: 'release', tier: 'release', cpuMinutesMax: 80 },
 ]
 

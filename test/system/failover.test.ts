@@ -1,4 +1,3 @@
-// Starts first: it mostly waits for its nodes.
 // The quick tier's test of a real cluster: the leader of three processes is killed while clients write.
 import { t } from '../support/tap.js'
 import { leaderAmong, startCluster } from './cluster-of-three.js'

@@ -1,4 +1,3 @@
-// Starts first: it builds and runs every release.
 // The data directories and backups of every release open with nothing lost, on a standalone node and on three nodes.
 import { execFile } from 'node:child_process'
 import { copyFileSync } from 'node:fs'

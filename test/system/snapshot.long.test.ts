@@ -1,4 +1,3 @@
-// Starts first: it takes minutes.
 // Tests a node that misses 20,000 writes while the log is compacted, and catches up from a snapshot under load.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Daemon } from '../support/processes.js'

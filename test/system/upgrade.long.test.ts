@@ -1,4 +1,3 @@
-// Starts first: it takes minutes.
 // Tests upgrading from the previous release. IPAM_OLDER_PROGRAM is the path of its dist/bin/ipam.js, which
 // `node bin/build-release.mjs` prints.
 import { execFileSync } from 'node:child_process'

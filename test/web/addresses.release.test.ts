@@ -1,4 +1,3 @@
-// Starts first: it takes minutes.
 // Tests the web console's address pages in a real browser against a real node: reserving, bulk actions, undo, search,
 // keyboard use and accessibility. In the console's URLs, `a` is the selected address and `q` is the filter.
 import type { Page } from 'playwright-core'

@@ -1,4 +1,3 @@
-// Starts first: it takes minutes.
 // Opens the API docs (/docs) in a real browser and clicks "Execute" on each example in turn. All must succeed.
 import type { Locator, Page } from 'playwright-core'
 import type { OpenApiDocument } from '../../src/http/operations/openapi.js'

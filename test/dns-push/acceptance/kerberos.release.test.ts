@@ -1,4 +1,3 @@
-// Starts first: it waits over two minutes for a ticket to expire.
 // Runs `ipam zone push` against Samba with tickets that expire, and with keytabs that do not work.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

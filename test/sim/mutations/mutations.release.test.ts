@@ -1,4 +1,3 @@
-// Starts first: it takes several minutes.
 // Plants each bug twice. Its `caughtBy` file must fail, because that file is what guards against the bug. The simulator
 // must find it within 200 seeds, which shows that the simulator has not become blind.
 import { spawnSync } from 'node:child_process'
