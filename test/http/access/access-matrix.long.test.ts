@@ -4,6 +4,7 @@ import type { Test } from 'tap'
 import type { OpenApiDocument } from '../../../src/http/operations/openapi.js'
 import type { Level, Role } from '../../../src/ledger/index.js'
 import { host } from '../../ledger/import-samples.js'
+import { atFullDepth } from '../../support/depth.js'
 import { applyRun } from '../../support/source-runs.js'
 import { t } from '../../support/tap.js'
 import type { AccessClass } from './access-class.js'
@@ -36,6 +37,14 @@ const callers: { readonly [name: string]: Caller } = {
   "an admin's token narrowed to manage": { role: 'admin', narrowing: ['blue', 'manage'] },
   "an admin's token narrowed to elsewhere": { role: 'admin', narrowing: ['red', 'manage'] },
 }
+
+/** One caller for each way of deciding: without credentials, by role, by grants and by a token's scopes. */
+const callersInCi = [
+  'nobody',
+  'a user',
+  'a member who manages elsewhere',
+  "an admin's token narrowed to manage",
+]
 
 const roles = ['member', 'user', 'manager', 'admin']
 const levels = ['view', 'allocate', 'manage']
@@ -165,5 +174,7 @@ async function askEverything(t: Test, caller: Caller): Promise<void> {
   t.same(wrong, [])
 }
 
-for (const [name, caller] of Object.entries(callers))
-  t.test(`${name} gets what the tables say`, t => askEverything(t, caller))
+for (const [name, caller] of Object.entries(callers)) {
+  const parent = callersInCi.includes(name) ? t : atFullDepth(t)
+  parent?.test(`${name} gets what the tables say`, t => askEverything(t, caller))
+}

@@ -1,6 +1,7 @@
 // A confined caller sends the same requests to two clusters, which differ only outside the scope. Any difference
 // between the answers tells the caller something about what is hidden.
 import type { Test } from 'tap'
+import { atFullDepth } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
 import type { Reply } from '../contract/recorded-answers-world.js'
 import { lease } from '../dhcp/dhcp-leases.js'
@@ -443,6 +444,6 @@ t.test('a member cannot tell the worlds apart', t =>
   }),
 )
 
-t.test("an admin's narrowed token cannot tell the worlds apart", t =>
+atFullDepth(t)?.test("an admin's narrowed token cannot tell the worlds apart", t =>
   compare(t, world => world.narrowedToken('blue', 'manage')),
 )

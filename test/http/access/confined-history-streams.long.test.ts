@@ -8,7 +8,7 @@ import { OWN, startPlan } from './confined-history-world.js'
 
 const url = 'http://127.0.0.1:9/hook'
 
-// Each upload starts a process.
+// Imports are slow on a busy machine.
 t.setTimeout(120_000)
 
 t.test('a watch stops delivering when a grant ends, and ends with the last', async t => {
