@@ -1,6 +1,7 @@
 // `/api/v1/addresses` lists the addresses of all networks, and follows every change.
 import type { Test } from 'tap'
 import type { Command } from '../../../src/ledger/index.js'
+import { cases } from '../../support/depth.js'
 import { StoreGateway } from '../../support/store-gateway.js'
 import { t } from '../../support/tap.js'
 import { Harness } from '../harness.js'
@@ -126,17 +127,21 @@ t.test('rare matches among many rows come in the same order', async t => {
   const { harness, list, send, apply } = await start(t)
   await send('POST', 'networks', { cidr: '10.0.0.0/16' })
   const plain = { ...allocation, networkId: 1, place: { count: 1 }, hostname: 'm' }
+  // Even the smaller number gives the export three pages.
+  const batches = cases(18)
   for (const hostname of ['z', null, 'a']) {
     const steps = Array.from({ length: 400 }, () => plain)
     apply({ ...plain, hostname, tags: ['rare'] })
-    for (let batch = 0; batch < 18; batch++) apply({ type: 'bulk', steps })
+    for (let batch = 0; batch < batches; batch++) apply({ type: 'bulk', steps })
   }
-  const [z, none, a] = ['10.0.0.1', '10.0.28.34', '10.0.56.67']
+  const rowsPerName = 1 + batches * 400
+  const ipOf = (row: number) => `10.0.${row >> 8}.${row & 255}`
+  const [z, none, a] = [ipOf(1), ipOf(1 + rowsPerName), ipOf(1 + 2 * rowsPerName)]
   t.same(await list('tags=rare&sort=hostname', 1), [a, z, none])
   t.same(await list('tags=rare&sort=-hostname&network=10.0.0.0/8', 1), [z, a, none])
   t.same(await list('tags=rare&sort=-ip', 5), [a, none, z])
   const { text } = await harness.call('GET', '/api/v1/addresses/export?columns=ip&sort=hostname')
-  t.equal(new Set(text.trim().split('\r\n')).size, 1 + 3 * (1 + 18 * 400), 'all pages')
+  t.equal(new Set(text.trim().split('\r\n')).size, 1 + 3 * rowsPerName, 'all pages')
 })
 
 t.test('the export has the rows and columns of the view', async t => {

@@ -1,4 +1,5 @@
 // `/api/subnets` (part of the "office" API). A subnet is a network of the default VRF, so `/api/v1` sees it too.
+import { isDeep } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
 import { startOffice, statusAndCode } from './office.js'
 
@@ -390,22 +391,24 @@ t.test('a retry with the same idempotency key gets the same response', async t =
   }
 })
 
-t.test('searching thousands of subnets does not block other requests', async t => {
+t.test('searching many subnets does not block other requests', async t => {
   const office = await startOffice(t)
   const reader = await office.token('reader')
   const { gateway } = office.harness
   const facts = { vrf: 'default', description: null, tags: [], holdHours: 0 }
-  for (let index = 0; index < 5000; index += 1) {
+  // The subnets end at 10.X.135.0/24, which makes 5,000 at full depth and 904 otherwise.
+  const lastX = isDeep ? 19 : 3
+  for (let index = 0; index < lastX * 256 + 136; index += 1) {
     const cidr = `10.${index >> 8}.${index & 255}.0/24`
     gateway.apply({ type: 'network.create', place: { cidr }, ...facts })
   }
   const [{ json }, liveness] = await Promise.all([
-    office.callWithToken(reader, 'GET', `${PATH}?search=10.19.13&size=2`),
+    office.callWithToken(reader, 'GET', `${PATH}?search=10.${lastX}.13&size=2`),
     office.harness.call('GET', '/livez'),
   ])
   t.equal(liveness.status, 200)
   t.strictSame(json.pagination, { page: 1, size: 2, total: 7, pages: 4 })
-  t.equal(json.data[0].network, '10.19.13.0/24')
+  t.equal(json.data[0].network, `10.${lastX}.13.0/24`)
 })
 
 t.test('the error for a gateway outside a new subnet speaks of "the new network"', async t => {
