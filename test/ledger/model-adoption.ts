@@ -1,24 +1,18 @@
 // What a network takes over from its parent when it is created or grows. Part of the slow reference model that the ledger
 // is compared with. A claim is an allocation that is live or on hold.
-import { isDeepStrictEqual } from 'node:util'
 import {
   type Allocation,
-  formatAddress,
-  formatCidr,
   type HostCidr,
   isSingleAddress,
   type Network,
   networkRange,
   type Range,
   type Reservation,
-  reservationText,
   usableRange,
 } from '../../src/ledger/index.js'
 import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
-import { noDetails } from './model-details.js'
-import { inTheWay, rangeInTheWay } from './model-holders.js'
-import { AS_GATEWAY, giveWay, isKept } from './model-kept.js'
+import { giveWay, isKept } from './model-kept.js'
 import { refuse } from './model-refused.js'
 import { contains, isLive, type ModelSpace, single, touches } from './model-space.js'
 
@@ -47,10 +41,7 @@ export function adoptedAt(space: ModelSpace, place: Place): Adopted {
   const range = networkRange(cidr)
   const gateway = parent?.subnet?.gateway ?? null
   const hasGateway = parent !== undefined && gateway !== null && contains(range, single(gateway))
-  if (hasGateway && gateway !== place.gateway) {
-    const at = { cidr: formatCidr(cidr), networkId: parent.id }
-    refuse({ code: 'gateway-in-the-way', ...at, gateway: formatAddress(cidr.family, gateway) })
-  }
+  if (hasGateway && gateway !== place.gateway) refuse('gateway-in-the-way')
   const from = parent ?? space.outside(vrfId, cidr.family)
   const found = from === undefined ? [] : space.claims(from.id, range)
   const isLiveBlock = (claim: Allocation) => claim.kind === 'block' && isLive(claim)
@@ -58,13 +49,12 @@ export function adoptedAt(space: ModelSpace, place: Place): Adopted {
   const isInBlock = found.some(claim => isLiveBlock(claim) && contains(claim, range))
   const claims = isInBlock ? [] : found
   const ranges = from === undefined ? [] : space.rangesIn(from, range)
-  for (const one of ranges)
-    if (isInBlock || !contains(range, one)) refuse(rangeInTheWay(formatCidr(cidr), one))
+  for (const one of ranges) if (isInBlock || !contains(range, one)) refuse('range-in-the-way')
   // A pool that orders its blocks by their release keeps those on hold, too.
   const keepsBlocks = parent?.pool?.strategy === 'least_recently_released'
   for (const claim of claims) {
     const stays = claim.kind === 'block' && (isLive(claim) || keepsBlocks)
-    if (stays || !contains(usableRange(cidr), claim)) refuse(inTheWay(cidr, claim))
+    if (stays || !contains(usableRange(cidr), claim)) refuse('claim-in-the-way')
   }
   // Reservations in its range move too, from the parent or, if there is none, from outside all networks (`waiting`).
   const reserved = (
@@ -74,11 +64,7 @@ export function adoptedAt(space: ModelSpace, place: Place): Adopted {
     one => one.prefixLength > cidr.prefixLength && fitsIn(cidr, one),
   )
   const displaced = reserved.filter(one => !reservations.includes(one))
-  for (const one of displaced) {
-    if (isKept(one)) continue
-    const at = { cidr: formatCidr(cidr), reservationId: one.id, ip: reservationText(one) }
-    refuse({ code: 'reservation-in-the-way', ...at })
-  }
+  if (!displaced.every(isKept)) refuse('reservation-in-the-way')
   if (from?.isOutside && claims.length > 0) note('an outside address adopted')
   return { claims, reservations, ranges, displaced, gatewayFrom: hasGateway ? parent : undefined }
 }
@@ -90,46 +76,21 @@ export function fitsIn(cidr: HostCidr, reservation: Reservation): boolean {
   return reservation.prefixLength > cidr.prefixLength && contains(networkRange(cidr), range)
 }
 
-/**
- * Puts it all into the network. What is there already stays as it is.
- * @param keepsMasks false if the contents' own network is resized, split, merged or moved
- * @param before the networks from which the contents come
- */
-export function adopt(
-  model: ModelClaims,
-  network: Network,
-  adopted: Adopted,
-  keepsMasks = true,
-  before: readonly Network[] = model.space.networks,
-): void {
-  const masked = <Fields extends { readonly keptMask?: number }>(
-    fields: Fields,
-    fromId: number,
-  ) => {
-    const from = before.find(({ id, isOutside }) => id === fromId && !isOutside)
-    const { keptMask = (from ?? network).prefixLength, ...others } = fields
-    if (!keepsMasks) return fields
-    return { ...others, ...(keptMask !== network.prefixLength && { keptMask }) } as Fields
-  }
+/** Puts it all into the network. What is there already stays as it is. */
+export function adopt(model: ModelClaims, network: Network, adopted: Adopted): void {
   const { timeMs: updatedMs, revision } = model.now
   const place = { networkId: network.id, vrfId: network.vrfId }
   const isElsewhere = ({ networkId, vrfId }: Allocation | Reservation | Range) =>
     networkId !== place.networkId || vrfId !== place.vrfId
   giveWay(model, adopted.displaced)
-  for (const claim of adopted.claims.filter(isElsewhere)) {
-    const old = claim.details ?? noDetails(null)
-    const hasMask = claim.status === 'allocated' && claim.kind !== 'block'
-    const after = hasMask ? masked(old, claim.networkId) : old
-    const changed = isDeepStrictEqual(after, noDetails(null)) ? null : after
-    const details = after.keptMask === old.keptMask ? claim.details : changed
-    model.put({ ...claim, ...place, details, revision })
-  }
+  for (const claim of adopted.claims.filter(isElsewhere))
+    model.put({ ...claim, ...place, revision })
   for (const one of adopted.reservations.filter(isElsewhere)) {
-    if (isKept(one) && one.first === network.subnet?.gateway) giveWay(model, [one], AS_GATEWAY)
+    if (isKept(one) && one.first === network.subnet?.gateway) giveWay(model, [one])
     else model.putReservation({ ...one, ...place, revision })
   }
   for (const one of adopted.ranges.filter(isElsewhere))
-    model.putRange({ ...masked(one, one.networkId), ...place, revision })
+    model.putRange({ ...one, ...place, revision })
   const { gatewayFrom: parent } = adopted
   if (!parent?.subnet) return
   const subnet = { ...parent.subnet, gateway: null }

@@ -11,13 +11,13 @@ import { statusOf } from '../../src/lib/index.js'
 import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
 import { checkMayAllocate } from './model-hosts.js'
-import { Refused, refuse } from './model-refused.js'
+import { type Reason, Refused, refuse } from './model-refused.js'
 import { isInside, isLive, type ModelSpace } from './model-space.js'
 import { offeredBy, offeredWithHeirs } from './slow-choice.js'
 import { allocate } from './world.js'
 
 type Choosing = Command<'allocation.create' | 'network.create'>
-const NO_ROOM = ['no-space', 'larger-than-network', 'network-exists', 'invalid']
+const NO_ROOM: readonly Reason[] = ['no-space', 'larger-than-network', 'network-exists', 'invalid']
 
 export function chosen(
   claims: ModelClaims,
@@ -45,30 +45,14 @@ export function chosen(
     .filter(({ tags }) => statuses.includes(statusOf(tags)))
     .filter(one => unless(['region-reserved'], () => checkMayAllocate(space, one)) !== null)
   const open = openAmong(space, allowed, choice, place)
-  const skipped: Record<string, string> = {}
-  let setAside: Refused | null = null
   for (const network of open) {
-    const result = unless(
-      [...NO_ROOM, 'space-set-aside'],
-      () => decideIn(network),
-      refused => {
-        if (refused.refusal.code === 'space-set-aside') setAside ??= refused
-        if (refused.refusal.code !== 'no-space') return
-        for (const [reason, count] of Object.entries(refused.refusal.skipped ?? {}))
-          skipped[reason] = String(Number(skipped[reason] ?? 0) + Number(count))
-      },
-    )
+    const result = unless([...NO_ROOM, 'space-set-aside'], () => decideIn(network))
     if (result === null) continue
     if (network !== open[0]) note(`${type} passed over a full network`)
     if (!own.includes(network)) note('an address from a network that inherits its site')
     return result
   }
-  if (setAside !== null) throw setAside
-  if (open.length === 0) return refuse({ code: 'no-network-matches', passedOver: offered.length })
-  const wanted =
-    'prefixLength' in place ? `/${place.prefixLength}` : String('count' in place && place.count)
-  const counts = Object.keys(skipped).length > 0 && { skipped }
-  return refuse({ code: 'networks-full', networks: open.length, wanted, ...counts })
+  return refuse(open.length === 0 ? 'no-network-matches' : 'networks-full')
 }
 
 /** The networks that could supply the request, in order. Each is tried, and then rolled back. */
@@ -84,10 +68,8 @@ export function usableNetworks(
   return openAmong(claims.space, offered, among, place).filter(({ id, tags }) => {
     if (statusOf(tags) !== 'active') return false
     const goBack = claims.save()
-    const warnings = [...claims.warnings]
     const result = unless([...NO_ROOM, 'region-reserved'], () => decide(allocate(id, place)))
     goBack()
-    claims.warnings = warnings
     return result !== null
   })
 }
@@ -136,16 +118,11 @@ function homeOf(
 }
 
 /** @returns null if it is refused with one of the codes */
-function unless<Value>(
-  codes: readonly string[],
-  run: () => Value,
-  onRefusal?: (refused: Refused) => void,
-): Value | null {
+function unless<Value>(codes: readonly Reason[], run: () => Value): Value | null {
   try {
     return run()
   } catch (error) {
-    if (!(error instanceof Refused && codes.includes(error.refusal.code))) throw error
-    onRefusal?.(error)
+    if (!(error instanceof Refused && codes.includes(error.code))) throw error
     return null
   }
 }

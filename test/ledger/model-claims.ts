@@ -5,9 +5,6 @@ import {
   type Allocation,
   addressBits,
   type Command,
-  dhcpOf,
-  formatAddress,
-  formatCidr,
   type Network,
   networkRange,
   parseAddress,
@@ -16,18 +13,14 @@ import {
   type Reservation,
   type Result,
   type SubnetFacet,
-  type Warning,
 } from '../../src/ledger/index.js'
 import { adopt, adoptedAt } from './model-adoption.js'
-import { detailsAfter, noDetails } from './model-details.js'
+import { detailsAfter } from './model-details.js'
 import { edited } from './model-edits.js'
-import { renewalWarnings } from './model-expiry.js'
 import { outsideGrants } from './model-grant-cuts.js'
-import { takenByReservation, textOf } from './model-holders.js'
 import { tagsAfterEdit } from './model-labels.js'
-import { withAuthor } from './model-name-authors.js'
-import { displaced, promised, promising, warningOf } from './model-promises.js'
-import { type Now, refuse } from './model-refused.js'
+import { allMacs, displaced, promised, promising } from './model-promises.js'
+import { checkRevision, type Now, refuse } from './model-refused.js'
 import { ownReservationAround, takeOver } from './model-reserved-networks.js'
 import {
   type Cell,
@@ -39,7 +32,7 @@ import {
   single,
 } from './model-space.js'
 import { chooseBlock } from './model-strategies.js'
-import { chooseUnused, skippedAmong, unusedAmong } from './model-unused.js'
+import { chooseUnused } from './model-unused.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 export type Place = Pick<Allocation, 'first' | 'last' | 'kind' | 'prefixLength'>
@@ -47,28 +40,8 @@ type Ttl = number | null
 
 const HOUR_MS = 3_600_000
 
-export function checkUnused(
-  id: number,
-  allocations: number,
-  reservations: number,
-  ranges: number,
-  heir?: Network,
-) {
-  if (allocations + reservations + ranges === 0) return
-  const more = { ...(reservations > 0 && { reservations }), ...(ranges > 0 && { ranges }) }
-  refuse({
-    code: 'network-in-use',
-    id,
-    allocations,
-    ...more,
-    ...(heir && { parent: formatCidr(heir) }),
-  })
-}
-
 export class ModelClaims {
   readonly space = new ModelSpace()
-  /** Of the command being applied. */
-  warnings: Warning[] = []
   /** The last id of each sequence. */
   private ids = { network: 0, allocation: 0, block: 0, reservation: 0 }
 
@@ -105,8 +78,7 @@ export class ModelClaims {
         ? this.findVrfId(command.vrf)
         : this.findNetwork(command.place.parentId).vrfId
     const exact = space.at(vrfId, cidr)
-    if (exact !== undefined)
-      refuse({ code: 'network-exists', id: exact.id, cidr: formatCidr(exact) })
+    if (exact !== undefined) refuse('network-exists')
     const [parent] = space.around(vrfId, cidr.family, networkRange(cidr), cidr.prefixLength)
     const gateway = subnet?.gateway ?? null
     const { allUsable = false } = command
@@ -118,8 +90,7 @@ export class ModelClaims {
       const holder = adopted.reservations.findLast(one =>
         contains(networkRange(one), single(gateway)),
       )
-      if (holder && !holder.isKept)
-        refuse(takenByReservation(holder, formatAddress(cidr.family, gateway)))
+      if (holder && !holder.isKept) refuse('address-taken')
     }
     const network: Network = {
       id: this.nextNetworkId(),
@@ -134,7 +105,7 @@ export class ModelClaims {
       subnet,
       region: null,
       allUsable,
-      creatorId: this.now.userId,
+      creatorId: null,
       createdMs: this.now.timeMs,
       updatedMs: this.now.timeMs,
       revision: this.now.revision,
@@ -152,14 +123,14 @@ export class ModelClaims {
 
   createVrf({ name, description }: Of<'vrf.create'>): Result {
     const { vrfs } = this.space
-    if (vrfs.includes(name)) refuse({ code: 'vrf-exists', name, id: this.findVrfId(name) })
+    if (vrfs.includes(name)) refuse('vrf-exists')
     const { timeMs: createdMs, revision } = this.now
     const id = vrfs.push(name)
     return { type: 'vrf', vrf: { id, name, description, createdMs, revision, details: null } }
   }
 
   findVrfId(vrf: string): number {
-    return this.space.vrfs.indexOf(vrf) + 1 || refuse({ code: 'vrf-not-found', vrf })
+    return this.space.vrfs.indexOf(vrf) + 1 || refuse('vrf-not-found')
   }
 
   putReservation(reservation: Reservation): Reservation {
@@ -193,13 +164,7 @@ export class ModelClaims {
     const parent = this.findNetwork(parentId)
     const { family } = parent
     this.checkLength(parent, prefixLength)
-    if (prefixLength === parent.prefixLength) {
-      refuse({ code: 'network-exists', id: parentId, cidr: formatCidr(parent) })
-    }
-    const wanted = `/${prefixLength}`
-    if (prefixLength < parent.prefixLength) {
-      refuse({ code: 'larger-than-network', wanted, size: `/${parent.prefixLength}` })
-    }
+    if (prefixLength === parent.prefixLength) refuse('network-exists')
     const size = 1n << BigInt(addressBits(family) - prefixLength)
     const free = this.space
       .cells(parent)
@@ -209,36 +174,21 @@ export class ModelClaims {
     const first = outsideGrants(this, parent, prefixLength, free, rest =>
       chooseUnused(this.space, parent, size, rest, lowest),
     )
-    if (first !== null) return { family, first, prefixLength }
-    return refuse(this.shortage(parent, wanted, lowest(free) !== null))
+    return first === null ? refuse('no-space') : { family, first, prefixLength }
   }
 
   checkLength(network: Network, prefixLength: number): void {
-    const bits = addressBits(network.family)
-    if (prefixLength <= bits) return
-    const reason = `must be a whole number from 0 to ${bits}`
-    refuse({ code: 'invalid', field: 'prefixLength', value: `${prefixLength}`, reason })
-  }
-
-  /** @param wouldFit whether the request would have succeeded if no free address were in use */
-  shortage(
-    network: Network,
-    wanted: string,
-    wouldFit: boolean,
-    all = this.space.freeForHosts(network),
-  ) {
-    const free = String((wouldFit ? unusedAmong(this.space, network, all) : all).length)
-    const skipped = wouldFit ? skippedAmong(this.space, network, all) : {}
-    return { code: 'no-space', networkId: network.id, wanted, free, ...skipped } as const
+    if (prefixLength > addressBits(network.family)) refuse('invalid')
+    if (prefixLength < network.prefixLength) refuse('larger-than-network')
   }
 
   findNetwork(id: number): Network {
-    return this.space.network(id) ?? refuse({ code: 'network-not-found', id })
+    return this.space.network(id) ?? refuse('network-not-found')
   }
 
   /** Also finds a hidden network. */
   findHome(id: number): Network {
-    return this.space.home(id) ?? refuse({ code: 'network-not-found', id })
+    return this.space.home(id) ?? refuse('network-not-found')
   }
 
   updateNetwork(command: Of<'network.update'>): Network {
@@ -278,14 +228,10 @@ export class ModelClaims {
       ...(this.now.userId !== null && { creatorId: this.now.userId }),
     }
     this.space.allocations.push(allocation)
-    const ip = textOf(allocation)
-    for (const [node, addresses] of this.space.wires)
-      if (addresses.includes(ip)) this.warnings.push({ code: 'address-of-node', ip, node })
     return allocation
   }
 
-  /** @param goBack undoes what the command has done so far */
-  checkMacNotShared(claim: Allocation, goBack = () => {}): void {
+  checkMacNotShared(claim: Allocation): void {
     const mac = claim.details?.mac
     const leases = this.space.allocations.filter(
       one =>
@@ -295,14 +241,7 @@ export class ModelClaims {
         !one.details.isPxe &&
         Number(one.expiresMs) > this.now.timeMs,
     )
-    if (!mac || claim.details?.dhcp || leases.length < 2) return
-    goBack()
-    refuse({
-      code: 'mac-has-leases',
-      ip: textOf(claim),
-      mac,
-      leases: leases.map(textOf).join(', '),
-    })
+    if (mac && !claim.details?.dhcp && leases.length > 1) refuse('mac-has-leases')
   }
 
   nextBlockId(): number {
@@ -322,54 +261,33 @@ export class ModelClaims {
     return first === null ? null : { first, last: first + size - 1n, kind: 'block', prefixLength }
   }
 
-  blockShortage(network: Network, prefixLength: number) {
-    const size = 1n << BigInt(addressBits(network.family) - prefixLength)
-    const free = this.space.freeForBlocks(network)
-    const wouldFit = this.space.lowest(free, size, size) !== null
-    return this.shortage(network, `/${prefixLength}`, wouldFit, free)
-  }
-
   /** Parses `ip`, refusing it unless it is a usable host address of this network, outside its children. */
   own(network: Network, ip: string): { value: bigint; cell: Cell } {
     const address = parseAddress(ip)
     if (address === null) throw new Error('the test makes no wrong addresses')
     const { family, value } = address
     const one = { first: value, last: value }
-    if (family !== network.family || !contains(rangeOf(network), one)) {
-      refuse({ code: 'address-outside-network', ip, networkId: network.id })
-    }
+    if (family !== network.family || !contains(rangeOf(network), one))
+      refuse('address-outside-network')
     // The most specific network around the address (999 exceeds every prefix length).
     const holder = this.space.around(network.vrfId, family, one, 999)[0]
-    if (holder !== undefined && holder.id !== network.id) {
-      refuse({ code: 'address-in-child', ip, childId: holder.id, cidr: formatCidr(holder) })
-    }
+    if (holder !== undefined && holder.id !== network.id) refuse('address-in-child')
     const cell = this.space.cells(network, one)[0]
-    if (!cell?.usable) {
-      const name = value === network.first ? 'network' : 'broadcast'
-      const reason =
-        family === 6
-          ? 'it is the subnet-router anycast address (RFC 4291, 2.6.1)'
-          : `it is the ${name} address`
-      refuse({ code: 'address-not-usable', ip, networkId: network.id, reason })
-    }
-    return { value, cell: cell as Cell }
+    if (!cell?.usable) refuse('address-not-usable')
+    return { value, cell }
   }
 
   findLive(command: { id: number; ifRevision: number | null }): Allocation {
     const { id, ifRevision } = command
-    const found = this.space.allocation(id) ?? refuse({ code: 'allocation-not-found', id })
-    if (found.status !== 'allocated')
-      refuse({ code: 'allocation-ended', id, status: found.status as 'released' })
-    if (ifRevision !== null && ifRevision !== found.revision) {
-      refuse({ code: 'revision-mismatch', expected: ifRevision, actual: found.revision })
-    }
+    const found = this.space.allocation(id) ?? refuse('allocation-not-found')
+    if (found.status !== 'allocated') refuse('allocation-ended')
+    checkRevision(ifRevision, found)
     return found
   }
 
   renew(command: Of<'allocation.renew'>): Allocation {
     const found = this.findLive(command)
     const expiresMs = command.ttlMs === null ? null : this.now.timeMs + command.ttlMs
-    this.warnings.push(...renewalWarnings(found, expiresMs))
     for (const name of expiresMs === null ? (found.holders ?? []) : [])
       this.space.requests = this.space.requests.with(found, name, { leaseMs: null })
     return this.put(edited(this.now, found, { ...found, expiresMs }))
@@ -388,60 +306,23 @@ export class ModelClaims {
       details: detailsAfter(found.details, said),
     }
     const former = displaced(this.now, found, after)
-    if (former) this.warnings.push(warningOf('address-handed-over', textOf(found), former))
     if (after.details?.mac !== found.details?.mac) this.checkMacNotShared(after)
-    const macsOf = ({ details }: Allocation) =>
-      [details?.mac ?? [], details?.otherMacs ?? []].flat()
-    const keepsDevice = macsOf(after).some(mac => macsOf(found).includes(mac))
-    if (former && !keepsDevice && !command.force)
-      refuse({
-        code: 'address-promised',
-        ip: textOf(found),
-        mac: former.mac,
-        until: new Date(former.untilMs).toISOString(),
-      })
-    const named = withAuthor(this.now, after, found, hostname !== undefined)
-    return this.put(edited(this.now, found, named))
+    const keepsDevice = allMacs(after.details).some(mac => allMacs(found.details).includes(mac))
+    if (former && !keepsDevice && !command.force) refuse('address-promised')
+    return this.put(edited(this.now, found, after))
   }
 
   release(command: Of<'allocation.release'>, isMoving = false): Allocation {
     const found = this.findLive(command)
     const { holders = [] } = found
-    if (holders.length > 1 && !command.force && !isMoving)
-      refuse({ code: 'address-has-holders', ip: textOf(found), holders })
+    if (holders.length > 1 && !command.force && !isMoving) refuse('address-has-holders')
     const inside = this.space
       .children(this.findHome(found.networkId))
       .filter(child => contains(found, rangeOf(child)))
-    if (inside.length > 0) {
-      refuse({ code: 'block-in-use', id: found.id, networkIds: inside.map(child => child.id) })
-    }
-    const { reason: releaseReason } = command
-    const details =
-      releaseReason === undefined
-        ? found.details
-        : { ...(found.details ?? noDetails(null)), releaseReason }
-    const claim = { ...found, details }
-    const isGone = command.force && details?.promises
-    const ended = this.end(isGone ? promising(this.now, claim, []) : claim, 'released')
-    if (command.force && details?.dhcp) {
-      this.warnOfScopes(claim)
-      return this.put({ ...ended, heldUntilMs: null })
-    }
-    const [promise] = promised(this.now, ended)
-    if (promise) this.warnings.push(warningOf('held-for-client', textOf(ended), promise))
-    this.warnOfScopes(claim)
-    return ended
-  }
-
-  /** Names the first scope that has the released address as a DNS server. */
-  private warnOfScopes(claim: Allocation): void {
-    const ip = textOf(claim)
-    const naming = this.space.networks.find(
-      one => one.vrfId === claim.vrfId && dhcpOf(one)?.dnsServers.includes(ip),
-    )
-    if (naming === undefined) return
-    const scope = formatCidr(naming)
-    this.warnings.push({ code: 'setting-stays-behind', ip, what: 'dns-server', scope })
+    if (inside.length > 0) refuse('block-in-use')
+    const isGone = command.force && found.details?.promises
+    const ended = this.end(isGone ? promising(this.now, found, []) : found, 'released')
+    return command.force && found.details?.dhcp ? this.put({ ...ended, heldUntilMs: null }) : ended
   }
 
   /** Ends the claim, and starts its hold if the network has a hold period. */

@@ -2,20 +2,17 @@
 // ledger is compared with.
 import {
   type Command,
-  formatAddress,
   isSingleAddress,
   networkRange,
-  type Refusal,
   type Reservation,
   type Result,
   reservationText,
 } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { carriedOver, detailsAfter, noDetails } from './model-details.js'
-import { coveredBy, isHolder } from './model-holders.js'
 import { checkMayAllocate, checkNamesFree, regionOf } from './model-hosts.js'
 import { isNobodys } from './model-kept.js'
-import { type Now, refuse } from './model-refused.js'
+import { checkRevision, isHolder, type Now, refuse } from './model-refused.js'
 import type { ModelRegions } from './model-regions.js'
 import type { ModelReservations } from './model-reservations.js'
 import { contains } from './model-space.js'
@@ -38,11 +35,10 @@ export class ModelConversions {
 
   convert({ id, ifRevision, to }: Convert): Result {
     const found = this.parts.reservations.find(id)
-    if (!isHolder(this.now, found) && !isNobodys(found))
-      return refuse({ code: 'reservation-not-found', id })
+    if (!isHolder(this.now, found) && !isNobodys(found)) return refuse('reservation-not-found')
     const { status } = found
-    if (status !== 'active') return refuse({ code: 'reservation-ended', id, status })
-    this.parts.reservations.checkRevision(found, ifRevision)
+    if (status !== 'active') return refuse('reservation-ended')
+    checkRevision(ifRevision, found)
     checkKind(found, to)
     return 'region' in to
       ? this.toRegion(found, to.region)
@@ -66,11 +62,9 @@ export class ModelConversions {
     const covering = others.find(
       one => one.id !== found.id && contains(networkRange(one), { first, last: first }),
     )
-    if (covering !== undefined) return refuse(coveredBy(found, covering))
+    if (covering !== undefined) return refuse('reservation-covered')
     const network = space.network(networkId ?? 0)
-    if (network === undefined) {
-      return refuse({ code: 'address-in-no-network', ip: formatAddress(family, first) })
-    }
+    if (network === undefined) return refuse('address-in-no-network')
     checkMayAllocate(space, network)
     const region = regionOf(space, network)
     if (region !== undefined) checkNamesFree(space, region, { names: [hostname], own: null })
@@ -79,7 +73,7 @@ export class ModelConversions {
     const allocation = this.claims.claim(network, place, {
       ...{ hostname, tags, ttlMs: null, owner: facts.owner ?? asker },
       description: description ?? convertedFrom(found),
-      details: detailsAfter(noDetails(this.now.userId), facts),
+      details: detailsAfter(noDetails(), facts),
     })
     const reservation = this.end(found, { allocationId: allocation.id })
     return { type: 'conversion', reservation, network: null, allocation }
@@ -96,17 +90,9 @@ export class ModelConversions {
 
 /** Refuses the conversion unless a 10.X.Y.0/24 becomes a region, or a single address becomes a host. */
 function checkKind(found: Reservation, to: To): void {
-  const text = reservationText(found)
-  const isRegion = /^10\..*\.0\/24$/.test(text)
-  const isHost = isSingleAddress(found)
-  if ('region' in to ? isRegion : isHost) return
-  const wrong = (field: string, value: string, reason: string): Refusal => {
-    return { code: 'invalid', field, value, reason }
-  }
-  if (isHost) refuse(wrong('hostname', '', 'must be given for the reservation of an address'))
-  if (isRegion) refuse(wrong('region_name', '', 'must be given for the reservation of a region'))
-  if ('host' in to) refuse(wrong('hostname', to.host.hostname, `is not for ${text}`))
-  else refuse(wrong('region_name', to.region.name, `is not for ${text}, which is no 10.X.Y.0/24`))
+  const isRegion = /^10\..*\.0\/24$/.test(reservationText(found))
+  const fits = 'region' in to ? isRegion : isSingleAddress(found)
+  if (!fits) refuse('invalid')
 }
 
 function convertedFrom({ reason }: Reservation): string | null {

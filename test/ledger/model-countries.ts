@@ -7,7 +7,7 @@ import {
   type Result,
 } from '../../src/ledger/index.js'
 import { edited } from './model-edits.js'
-import { type Now, refuse } from './model-refused.js'
+import { checkRevision, type Now, refuse } from './model-refused.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 
@@ -25,7 +25,7 @@ export class ModelCountries {
 
   create({ type: _, ...facts }: Of<'country.create'>): Result {
     const { code } = facts
-    if (this.find(code) !== undefined) refuse({ code: 'country-exists', country: code })
+    if (this.find(code) !== undefined) refuse('country-exists')
     this.checkOthers(facts, this.countries)
     const { timeMs: createdMs, revision } = this.now
     this.lastId += 1
@@ -53,15 +53,14 @@ export class ModelCountries {
   }
 
   named(codeOrName: string): Country {
-    return this.find(codeOrName) ?? refuse({ code: 'country-not-found', country: codeOrName })
+    return this.find(codeOrName) ?? refuse('country-not-found')
   }
 
   /** Looks up a country and checks its revision. */
   private found(code: string, expected: number | null): Country {
     const country = this.named(code)
-    const { revision: actual } = country
-    if (expected === null || expected === actual) return country
-    return refuse({ code: 'revision-mismatch', expected, actual })
+    checkRevision(expected, country)
+    return country
   }
 
   private find(codeOrName: string): Country | undefined {
@@ -74,11 +73,9 @@ export class ModelCountries {
     { name, xFirst, xLast }: Pick<Country, 'name' | 'xFirst' | 'xLast'>,
     others: readonly Country[],
   ): void {
-    const namesake = others.find(other => other.name.toLowerCase() === name.toLowerCase())
-    if (namesake !== undefined) refuse({ code: 'country-exists', country: namesake.code })
-    const taker = others.find(other => other.xFirst <= xLast && xFirst <= other.xLast)
-    if (taker === undefined) return
-    const { code: country, xFirst: first, xLast: last } = taker
-    refuse({ code: 'country-range-taken', country, xFirst: first, xLast: last })
+    if (others.some(other => other.name.toLowerCase() === name.toLowerCase()))
+      refuse('country-exists')
+    if (others.some(other => other.xFirst <= xLast && xFirst <= other.xLast))
+      refuse('country-range-taken')
   }
 }

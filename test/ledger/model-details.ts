@@ -12,9 +12,9 @@ import type {
 
 const FORMER_MACS_MAX = 8
 
-export function noDetails(allocatedBy: number | null): AllocationDetails {
+export function noDetails(): AllocationDetails {
   const nothing = { mac: null, formerMacs: [], deviceType: null, location: null }
-  return { ...nothing, customFields: {}, allocatedBy, releaseReason: null, host: null }
+  return { ...nothing, customFields: {}, allocatedBy: null, releaseReason: null, host: null }
 }
 
 /**
@@ -27,7 +27,7 @@ export function detailsAfter(
 ): AllocationDetails | null {
   const isSilent = [mac, deviceType, location, customFields, host].every(fact => fact === undefined)
   if (isSilent && !shared) return old
-  const { otherMacs: had = [], ...before } = old ?? noDetails(null)
+  const { otherMacs: had = [], ...before } = old ?? noDetails()
   const others = otherMacs ?? had
   return {
     ...before,

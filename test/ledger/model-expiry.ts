@@ -1,8 +1,7 @@
-// The expire command, which ends due leases, then holds, then reservations; and the warnings of a renewal. Part of the
-// slow reference model that the ledger is compared with.
-import type { Allocation, Command, Reservation, Result, Warning } from '../../src/ledger/index.js'
+// The expire command, which ends due leases, then holds, then reservations. Part of the slow reference model that
+// the ledger is compared with.
+import type { Allocation, Command, Reservation, Result } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
-import { textOf } from './model-holders.js'
 import { isHeld, isLive } from './model-space.js'
 
 type Expire = Extract<Command, { type: 'expire' }>
@@ -31,15 +30,4 @@ export function expire(claims: ModelClaims, { rowsMax }: Expire): Result {
     else claims.put({ ...claim, heldUntilMs: null, revision: now.revision })
   }
   return { type: 'slice', rows: slice.length, more: all.length > rowsMax }
-}
-
-const MINUTE_MS = 60_000
-
-export function renewalWarnings(old: Allocation, expiresMs: number | null): Warning[] {
-  if (expiresMs === null) return []
-  const details = { ip: textOf(old), until: new Date(expiresMs).toISOString() }
-  if (old.expiresMs === null) return [{ code: 'expiry-added', ...details }]
-  return old.expiresMs - expiresMs > MINUTE_MS
-    ? [{ code: 'expiry-brought-forward', ...details }]
-    : []
 }

@@ -1,7 +1,6 @@
 // Refuses to restore a host whose MAC has passed to another host. Part of the slow reference model that the ledger is
 // compared with.
 import { type Allocation, dhcpOf, type Network } from '../../src/ledger/index.js'
-import { textOf } from './model-holders.js'
 import { allMacs } from './model-promises.js'
 import { type Now, refuse } from './model-refused.js'
 import { isInside, isLive, type ModelSpace } from './model-space.js'
@@ -38,10 +37,7 @@ export class FormerMacs {
       const owners = statics.filter(host => hasMac(host, mac))
       const ids = owners.flatMap(host => this.idsSinceEnd(host, ended))
       const wasShared = atEnd.some(host => ids.includes(host.id) && hasMac(host, mac))
-      const [first] = owners
-      if (first === undefined || wasShared) continue
-      const owner = first.hostname === null ? textOf(first) : `${first.hostname} (${textOf(first)})`
-      refuse({ code: 'value-reassigned', kind: 'mac', value: mac, ownerType: 'allocation', owner })
+      if (owners.length > 0 && !wasShared) refuse('value-reassigned')
     }
   }
 

@@ -11,13 +11,12 @@ import {
   networkRange,
   parseCidr,
   type Result,
-  type Warning,
 } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { refuse } from './model-refused.js'
 import { contains, isHeld, isLive, single, touches } from './model-space.js'
 
-type Cut = { readonly grant: Grant; readonly parts: readonly Grant[]; readonly ends: boolean }
+type Cut = { readonly grant: Grant; readonly parts: readonly Grant[] }
 
 const CHANGES_NETWORKS =
   /^(network\.(delete|resize|merge|move|split)|(site|pool)\.delete|region\.retire)/
@@ -36,14 +35,6 @@ export class ModelGrantCuts {
     if (!CHANGES_NETWORKS.test(command.type)) return result
     const cuts = space.grants.flatMap(grant => this.cutOf(grant, before) ?? [])
     this.byRevision.set(now.revision, cuts)
-    this.warn(
-      'grants-end',
-      cuts.filter(({ ends }) => ends),
-    )
-    this.warn(
-      'grants-shrink',
-      cuts.filter(({ ends }) => !ends),
-    )
     return result
   }
 
@@ -67,7 +58,7 @@ export class ModelGrantCuts {
       .filter(part => !space.grants.some(one => isAlike(one, part)))
       .map(part => ({ ...part, id: ++space.lastGrantId }))
     space.grants = [...space.grants.filter(one => one !== grant), ...parts]
-    return { grant, parts, ends: cidrs.length === 0 }
+    return { grant, parts }
   }
 
   /** The model's undo follows its deletion closely, so nothing prevents a grant's return. */
@@ -77,16 +68,6 @@ export class ModelGrantCuts {
       space.grants = [...space.grants.filter(one => !parts.includes(one)), grant].sort(
         (a, b) => a.id - b.id,
       )
-  }
-
-  private warn(code: 'grants-end' | 'grants-shrink', cuts: readonly Cut[]): void {
-    if (cuts.length === 0) return
-    const { warnings, now } = this.claims
-    const all = now.isAdmin ? cuts.map(({ grant }) => `mia: ${grant.scope.cidr}`) : []
-    const names = [...all.slice(0, 3), ...(all.length > 3 ? ['…'] : [])].join(', ')
-    const warning: Warning = { code, count: cuts.length, names }
-    const later = warnings.findIndex(one => one.code === 'other-site-loses-hosts')
-    warnings.splice(later === -1 ? warnings.length : later, 0, warning)
   }
 }
 
@@ -113,13 +94,7 @@ export function outsideGrants(
   const inside = setAsideWithin(claims, network)
   for (let rest = free; ;) {
     const first = choose(rest)
-    if (first === null && rest === free) return null
-    if (first === null)
-      return refuse({
-        code: 'space-set-aside',
-        cidr: formatCidr(network),
-        wanted: `/${prefixLength}`,
-      })
+    if (first === null) return rest === free ? null : refuse('space-set-aside')
     const block = networkRange({ family: network.family, first, prefixLength })
     const met = inside.filter(one => touches(one, block))
     if (met.length === 0) return first

@@ -1,7 +1,6 @@
 // The holds of a network that is deleted without its contents. Part of the slow reference model.
 import { type Allocation, asNetwork, type Network, usableRange } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
-import { textOf } from './model-holders.js'
 import { stored } from './model-placement.js'
 import { refuse } from './model-refused.js'
 import { contains, isLive, rangeOf, touches } from './model-space.js'
@@ -22,15 +21,7 @@ export function passHolds(claims: ModelClaims, network: Network): void {
       : contains(usableRange(parent), hold) &&
         space.claims(parent.id, hold).length === 0 &&
         !space.children(network).some(child => touches(rangeOf(child), hold))
-  const [last] = holds
-    .filter(hold => !fits(hold))
-    .sort((a, b) => Number(b.heldUntilMs) - Number(a.heldUntilMs))
-  if (last !== undefined)
-    refuse({
-      code: 'hold-would-end',
-      ip: textOf(last),
-      until: new Date(Number(last.heldUntilMs)).toISOString(),
-    })
+  if (!holds.every(fits)) refuse('hold-would-end')
   const made = { id: 0, vrfId, family, createdMs: now.timeMs, revision: now.revision }
   const heir = parent ?? stored(claims, space.outside(vrfId, family) ?? asNetwork(made))
   for (const hold of holds) claims.put({ ...hold, networkId: heir.id, revision: now.revision })

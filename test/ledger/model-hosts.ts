@@ -4,7 +4,7 @@
 import type { Allocation, Command, Network, Result } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { detailsAfter, noDetails } from './model-details.js'
-import { type Now, refuse } from './model-refused.js'
+import { checkRevision, refuse } from './model-refused.js'
 import { isInside, isLive, type ModelSpace, rangeOf } from './model-space.js'
 import { unusedAmong } from './model-unused.js'
 
@@ -20,9 +20,7 @@ export function regionOf(space: ModelSpace, network: Network): Network | undefin
 
 /** Refuses allocation inside a region whose status is Reserved. */
 export function checkMayAllocate(space: ModelSpace, network: Network): void {
-  const region = regionOf(space, network)
-  if (region?.region?.status !== 'Reserved') return
-  refuse({ code: 'region-reserved', id: region.id, name: region.region.name })
+  if (regionOf(space, network)?.region?.status === 'Reserved') refuse('region-reserved')
 }
 
 /** The live allocations in the region and its child networks, except blocks, in order of creation. */
@@ -42,33 +40,14 @@ export function checkNamesFree(
   { names, own }: { readonly names: readonly string[]; readonly own: number | null },
 ): void {
   const taken = hostsIn(space, region).filter(({ id }) => id !== own)
-  const inTreeOrder = (a: Allocation, b: Allocation) => {
-    const [x, y] = [a, b].map(host => space.network(host.networkId)) as [Network, Network]
-    return Number(x.first - y.first) || x.prefixLength - y.prefixLength || Number(a.first - b.first)
-  }
-  names.forEach((hostname, at) => {
-    // Plain allocations can share a hostname. The refusal then reports the last one in the tree.
-    const holder = taken
-      .filter(host => host.hostname?.toLowerCase() === hostname)
-      .sort(inTreeOrder)
-      .at(-1)
-    const isTwice = names.indexOf(hostname) < at
-    if (holder === undefined && !isTwice) return
-    refuse({
-      code: 'hostname-taken',
-      hostname,
-      regionId: region.id,
-      allocationId: holder?.id ?? 0,
-    })
-  })
+  const isTaken = taken.some(
+    ({ hostname }) => hostname !== null && names.includes(hostname.toLowerCase()),
+  )
+  if (isTaken || new Set(names).size < names.length) refuse('hostname-taken')
 }
 
 export class ModelHosts {
-  constructor(
-    private readonly claims: ModelClaims,
-    /** The revision, time and caller of the command being applied. */
-    private readonly now: Now,
-  ) {}
+  constructor(private readonly claims: ModelClaims) {}
 
   create(command: Of<'hosts.create'>): Result {
     const { regionId, description, tags, facts } = command
@@ -78,12 +57,12 @@ export class ModelHosts {
     checkMayAllocate(space, region)
     checkNamesFree(space, region, { names, own: null })
     const free = unusedAmong(space, region, space.freeForHosts(region))
-    if (free.length < names.length) refuse(this.claims.shortage(region, `${names.length}`, true))
+    if (free.length < names.length) refuse('no-space')
     const { owner = null } = facts
     const allocations = names.map((hostname, at) => {
       const first = free[at] as bigint
       const place = { first, last: first, kind: 'address', prefixLength: null } as const
-      const details = detailsAfter(noDetails(this.now.userId), facts)
+      const details = detailsAfter(noDetails(), facts)
       // The new allocation's descriptive fields.
       const said = { hostname, description, owner, tags, ttlMs: null, details }
       return this.claims.claim(region, place, said)
@@ -93,10 +72,7 @@ export class ModelHosts {
 
   update({ id, ifRevision, set }: Of<'host.update'>): Result {
     const host = this.host(id)
-    const { revision: actual } = host
-    if (ifRevision !== null && ifRevision !== actual) {
-      refuse({ code: 'revision-mismatch', expected: ifRevision, actual })
-    }
+    checkRevision(ifRevision, host)
     const { hostname, ...others } = set
     const update = { type: 'allocation.update', id, ifRevision } as const
     if (hostname === undefined) return this.changed({ ...update, set: others })
@@ -109,7 +85,7 @@ export class ModelHosts {
 
   region(id: number): Network {
     const network = this.claims.space.network(id)
-    if (!network?.region) return refuse({ code: 'region-not-found', id })
+    if (!network?.region) return refuse('region-not-found')
     return network
   }
 
@@ -117,7 +93,7 @@ export class ModelHosts {
     const { space } = this.claims
     const regions = space.networks.filter(({ region }) => region !== null)
     const host = regions.flatMap(one => hostsIn(space, one)).find(one => one.id === id)
-    return host ?? refuse({ code: 'host-not-found', id })
+    return host ?? refuse('host-not-found')
   }
 
   /** Applies the update and returns the updated allocation. */

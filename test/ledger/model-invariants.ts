@@ -1,8 +1,8 @@
-// What must hold in every state. Checked on the slow reference model, whose rows equal the ledger's. A claim is an
-// allocation that is live or on hold.
+// What must hold in every state. Checked on the slow reference model, whose rows agree with the ledger's. A claim is
+// an allocation that is live or on hold.
 import { isSingleAddress, type Network, networkRange, usableRange } from '../../src/ledger/index.js'
+import { same } from './model-agreement.js'
 import { note } from './model-cases.js'
-import { same } from './model-queries.js'
 import { contains, isHeld, type ModelSpace, rangeOf, touches } from './model-space.js'
 
 /** No two claims overlap, each is in its network's VRF, and addresses and gateways are usable in their network. */

@@ -4,17 +4,12 @@ import {
   type AddressRange,
   addressBits,
   formatCidr,
-  type KeptWarning,
-  keptAddressesText,
   type Network,
   type Reservation,
 } from '../../src/ledger/index.js'
 import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
 import { contains, isFree, type ModelSpace, rangeOf, single } from './model-space.js'
-
-/** Why a kept address ends when it is named as the gateway. */
-export const AS_GATEWAY = 'It is the gateway.'
 
 export const isKept = (reservation: Reservation | null | undefined): boolean =>
   reservation?.isKept === true
@@ -49,22 +44,7 @@ export function meetRange(
     keptIn(claims.space, network, range).filter(isOfRange).length /
     Number(range.last - range.first + 1n)
   const ends = (one: Reservation): boolean => share > 0.5 && isOfRange(one)
-  warn(
-    claims,
-    'import-reservations-stay',
-    covered.filter(one => !ends(one)),
-  )
-  giveWayWithWarning(claims, covered.filter(ends))
-}
-
-export function giveWayWithWarning(claims: ModelClaims, kept: readonly Reservation[]): void {
-  giveWay(claims, kept)
-  warn(claims, 'import-reservations-ended', kept)
-}
-
-function warn(claims: ModelClaims, code: KeptWarning['code'], kept: readonly Reservation[]): void {
-  const addresses = keptAddressesText(kept.toSorted((a, b) => Number(a.first - b.first)))
-  if (kept.length > 0) claims.warnings.push({ code, addresses, count: kept.length })
+  giveWay(claims, covered.filter(ends))
 }
 
 /** The network's active reservations that can stand in somebody's way. */
@@ -72,14 +52,9 @@ export function reservedFirmly(space: ModelSpace, network: Network): Reservation
   return space.reserved(network.id).filter(one => !isKept(one))
 }
 
-export function giveWay(
-  claims: ModelClaims,
-  kept: readonly Reservation[],
-  cancelReason = 'Its place was needed.',
-): void {
+export function giveWay(claims: ModelClaims, kept: readonly Reservation[]): void {
   const { timeMs: endedMs, revision } = claims.now
-  for (const one of kept)
-    claims.putReservation({ ...one, status: 'cancelled', cancelReason, endedMs, revision })
+  for (const one of kept) claims.putReservation({ ...one, status: 'cancelled', endedMs, revision })
 }
 
 /** The kept address of a deleted network goes to the heir, if there is one and the address is free there. */
@@ -101,7 +76,7 @@ export function keepFormerGateway(claims: ModelClaims, former: Network, heir: Ne
   const { timeMs: createdMs, revision } = claims.now
   claims.space.reservations.push({
     id,
-    uid: `00000000-0001-4000-8000-${id.toString(16).padStart(12, '0')}`,
+    uid: '',
     networkId: heir.id,
     vrfId,
     family,

@@ -1,10 +1,9 @@
 // The labels that stay through edits, deletions and reshaping, and the fields of a merged network. Part of the slow
 // reference model that the ledger is compared with. The tests use no tenants, and no tags that remove a label.
-import { formatCidr, type Network, rangeText, reservationText } from '../../src/ledger/index.js'
+import type { Network } from '../../src/ledger/index.js'
 import { statusOf, tagValue } from '../../src/lib/index.js'
 import type { Adopted } from './model-adoption.js'
 import type { ModelClaims } from './model-claims.js'
-import { textOf } from './model-holders.js'
 import { refuse } from './model-refused.js'
 import { isInside, isLive, rangeOf } from './model-space.js'
 
@@ -61,8 +60,7 @@ export function withKeptSites({ space, now }: ModelClaims, after: readonly Netwo
         updatedMs: now.timeMs,
         revision: now.revision,
       }
-    } else if (space.networks.some(hasHosts))
-      refuse({ code: 'label-would-change', what: formatCidr(old), key: 'site', from, to })
+    } else if (space.networks.some(hasHosts)) refuse('label-would-change')
   }
   return networks
 }
@@ -74,22 +72,19 @@ export function checkContentLabels(
   after: readonly Network[],
   parts: readonly Contents[],
 ): void {
-  const items = [
-    ...parts.flatMap(part =>
-      part.claims.filter(isLive).map(one => ({ ...one, what: textOf(one) })),
-    ),
-    ...parts
-      .flatMap(part => part.reservations.filter(one => !one.isKept && !one.discovered))
-      .map(one => ({ ...one, tags: one.details?.tags ?? [], what: reservationText(one) })),
-    ...parts.flatMap(part => part.ranges.map(one => ({ ...one, what: rangeText(one) }))),
-  ]
-  for (const { networkId, tags, what } of items)
+  const items = parts.flatMap(({ claims, reservations, ranges }) => [
+    ...claims.filter(isLive),
+    ...reservations
+      .filter(one => !one.isKept && !one.discovered)
+      .map(({ networkId, details }) => ({ networkId, tags: details?.tags ?? [] })),
+    ...ranges,
+  ])
+  for (const { networkId, tags } of items)
     for (const key of KEYS.filter(one => tagValue(tags, one) === null)) {
       const old = space.networks.find(({ id }) => id === networkId)
       const from = old === undefined ? null : labelOf(old, key, space.networks)
       const to = labelOf(target, key, after)
-      if (!isSame(from, to) && (key === 'site' || from !== null))
-        refuse({ code: 'label-would-change', what, key, from, to })
+      if (!isSame(from, to) && (key === 'site' || from !== null)) refuse('label-would-change')
     }
 }
 
@@ -100,16 +95,14 @@ export function withMergedValues(
   sources: readonly Network[],
 ): Network {
   const [first] = sources as [Network]
-  const conflict = (what: string, one: Network, other: Network): never =>
-    refuse({ code: 'merge-conflict', what, cidr: formatCidr(one), other: formatCidr(other) })
   for (const other of sources)
     for (const key of KEYS)
       if (!isSame(labelOf(first, key, space.networks), labelOf(other, key, space.networks)))
-        conflict(key, first, other)
+        refuse('merge-conflict')
   for (const other of sources)
     for (const [field, value] of Object.entries(valuesOf(other))) {
       const one = sources.find(source => valuesOf(source)[field] !== undefined) ?? other
-      if (value !== undefined && valuesOf(one)[field] !== value) conflict(field, one, other)
+      if (value !== undefined && valuesOf(one)[field] !== value) refuse('merge-conflict')
     }
   const facets = sources.flatMap(({ subnet }) => subnet ?? [])
   const facet = merged.subnet ?? facets[0]

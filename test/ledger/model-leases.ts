@@ -4,15 +4,13 @@ import {
   type Allocation,
   type Command,
   dhcpOf,
-  formatCidr,
+  formatAddress,
   type Network,
-  parseIpv4,
 } from '../../src/ledger/index.js'
 import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
 import { noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
-import { takenAt, textOf } from './model-holders.js'
 import { isKept, isNobodys } from './model-kept.js'
 import {
   allMacs,
@@ -28,37 +26,13 @@ import { contains, isFree, isLive, single } from './model-space.js'
 
 const HOUR_MS = 3_600_000
 
-export function served(
-  claims: ModelClaims,
-  { networkId, scope }: Command<'dhcp.set'>,
-  nodeAddresses: readonly string[],
-): Network {
+export function served(claims: ModelClaims, { networkId, scope }: Command<'dhcp.set'>): Network {
   const old = claims.findNetwork(networkId)
   const pingCheck = scope.pingCheck ?? dhcpOf(old)?.pingCheck ?? true
   const { enabled = dhcpOf(old)?.enabled ?? true, ...settings } = scope
   const dhcp = JSON.stringify({ ...settings, pingCheck, ...(!enabled && { enabled }) })
   const network = edited(claims.now, old, { ...old, dhcp })
   claims.space.replaceNetwork(network)
-  const { length: count } = claims.space.allocations.filter(
-    one =>
-      isLive(one) &&
-      one.details?.dhcp &&
-      serves(claims, old, one.first) &&
-      !serves(claims, network, one.first),
-  )
-  if (count > 0)
-    claims.warnings.push({ code: 'leases-left-ranges', cidr: formatCidr(network), count })
-  const equipmentIn = (one: Network): string[] =>
-    [...new Set([...nodeAddresses, ...(dhcpOf(one)?.dnsServers ?? [])])].filter(ip =>
-      serves(claims, one, BigInt(parseIpv4(ip))),
-    )
-  for (const ip of equipmentIn(network).sort())
-    if (!equipmentIn(old).includes(ip))
-      claims.warnings.push({
-        code: 'range-has-equipment',
-        ip,
-        what: nodeAddresses.includes(ip) ? 'node' : 'dns-server',
-      })
   return network
 }
 
@@ -79,16 +53,14 @@ export function leased(
   const { leaseSeconds = 0, enabled = true } = dhcpOf(network) ?? {}
   const isServed = (address: bigint) => serves(claims, network, address)
   const { value, cell } = claims.own(network, ip)
-  if (!enabled || !isServed(value))
-    refuse({ code: 'invalid', field: 'ip', value: ip, reason: 'lies in no range that DHCP serves' })
+  if (!enabled || !isServed(value)) refuse('invalid')
   const own = leaseOf(claims, network.id, key, mac)
   const isOthersServer = dhcpOf(network)?.dnsServers.includes(ip) && !isOwn && own?.first !== value
-  if (nodeAddresses.includes(ip) || isOthersServer)
-    refuse({ code: 'invalid', field: 'ip', value: ip, reason: 'belongs to a server or router' })
+  if (nodeAddresses.includes(ip) || isOthersServer) refuse('invalid')
   const name = `dhcp/${key}`
   const ttlMs = keptMsOf(command.seconds ?? leaseSeconds)
   if (own?.first === value) {
-    const { isPxe: _, ...kept } = own.details ?? noDetails(null)
+    const { isPxe: _, ...kept } = own.details ?? noDetails()
     const marked = { ...own, details: { ...kept, ...(isPxe && { isPxe }) } }
     const updated = edited(now, marked, {
       ...marked,
@@ -99,8 +71,13 @@ export function leased(
     return claims.put({ ...updated, expiresMs })
   }
   const mayLeave = own?.details?.isPxe || command.isMoving
-  if (own && !mayLeave && isServed(own.first) && !nodeAddresses.includes(textOf(own)))
-    refuse({ code: 'holder-differs', name, value: textOf(own) })
+  if (
+    own &&
+    !mayLeave &&
+    isServed(own.first) &&
+    !nodeAddresses.includes(formatAddress(4, own.first))
+  )
+    refuse('holder-differs')
   // Only a client that is at the address already gets it, as that is no automatic choice.
   const found =
     isNobodys(cell.reservation) &&
@@ -108,14 +85,14 @@ export function leased(
     cell.reservation
   if (isKept(cell.reservation) && !found) note('a kept address not leased')
   const hold = yielding(now, network, cell, { mac })
-  if (!isFree(cell) && !found && !hold) refuse(takenAt(now, network, cell, ip))
+  if (!isFree(cell) && !found && !hold) refuse('address-taken')
   if (own) claims.end(own, 'released')
   const toldMs = hold ? Number(promised(now, hold)[0]?.untilMs) - now.timeMs : 0
   if (hold) claims.put({ ...hold, heldUntilMs: null, revision: now.revision })
   const place = { ...single(value), kind: 'address', prefixLength: null } as const
   const nothing = { hostname: null, description: null, owner: null, tags: [] }
   const client = {
-    details: { ...noDetails(null), mac, dhcp: true, ...(isPxe && { isPxe }) },
+    details: { ...noDetails(), mac, dhcp: true, ...(isPxe && { isPxe }) },
     holders: [name],
   }
   const lease = claims.claim(network, place, {
@@ -147,10 +124,7 @@ export function acknowledged(claims: ModelClaims, command: Command<'dhcp.promise
   const { id, key, mac, seconds } = command
   const claim = claims.findLive({ id, ifRevision: null })
   const isOff = dhcpOf(claims.findHome(claim.networkId))?.enabled === false
-  if (isOff || claim.details?.dhcp || !allMacs(claim.details).includes(mac)) {
-    const reason = `is no static address that DHCP serves to ${mac}`
-    refuse({ code: 'invalid', field: 'ip', value: textOf(claim), reason })
-  }
+  if (isOff || claim.details?.dhcp || !allMacs(claim.details).includes(mac)) refuse('invalid')
   const earlier = promised(now, claim)
   const ends = earlier.filter(one => one.mac === mac).map(({ untilMs }) => untilMs + 1)
   const promise = { mac, untilMs: Math.max(now.timeMs + keptMsOf(seconds), ...ends) }
@@ -162,13 +136,11 @@ export function acknowledged(claims: ModelClaims, command: Command<'dhcp.promise
 export function withdrawn(claims: ModelClaims, command: Command<'dhcp.give-up'>): Allocation {
   const { now, space } = claims
   const { id, mac, untilMs } = command
-  const claim = space.allocation(id) ?? refuse({ code: 'allocation-not-found', id })
+  const claim = space.allocation(id) ?? refuse('allocation-not-found')
   const all = promised(now, claim)
   const isLease = claim.details?.dhcp === true
-  if (!all.some(one => one.mac === mac && one.untilMs === untilMs) || (isLease && isLive(claim))) {
-    const reason = 'was renewed or has ended meanwhile'
-    refuse({ code: 'invalid', field: 'promise', value: textOf(claim), reason })
-  }
+  if (!all.some(one => one.mac === mac && one.untilMs === untilMs) || (isLease && isLive(claim)))
+    refuse('invalid')
   const others = all.filter(one => one.mac !== mac)
   const left = isLease && !claim.details?.promises ? claim : promising(now, claim, others)
   if (isLive(claim)) return claims.put(left)
@@ -181,10 +153,7 @@ export function withdrawn(claims: ModelClaims, command: Command<'dhcp.give-up'>)
 export function givenUp(claims: ModelClaims, command: Command<'dhcp.end'>): Allocation {
   const { timeMs, revision } = claims.now
   const lease = claims.findLive({ id: command.id, ifRevision: null })
-  if (!lease.details?.dhcp || lease.expiresMs !== command.expiresMs) {
-    const reason = 'was renewed or made static meanwhile'
-    return refuse({ code: 'invalid', field: 'lease', value: textOf(lease), reason })
-  }
+  if (!lease.details?.dhcp || lease.expiresMs !== command.expiresMs) return refuse('invalid')
   const details = { ...lease.details, releaseReason: 'The DHCP client found the address in use.' }
   const otherMs = promised(claims.now, lease)[1]?.untilMs ?? null
   const hold = command.declined

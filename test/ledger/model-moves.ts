@@ -2,14 +2,12 @@
 import {
   type Allocation,
   type Command,
-  dhcpOf,
   formatAddress,
   parseAddress,
 } from '../../src/ledger/index.js'
 import { tagValue } from '../../src/lib/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { noDetails } from './model-details.js'
-import { textOf } from './model-holders.js'
 import { checkNamesApart } from './model-names.js'
 import { allocated, networkFor } from './model-placement.js'
 import { refuse } from './model-refused.js'
@@ -20,10 +18,8 @@ import { allocate, release } from './world.js'
 export function moved(claims: ModelClaims, command: Command<'allocation.move'>): Allocation {
   const { space, now } = claims
   const old = claims.findLive(command)
-  const fixed = { code: 'not-movable', ip: textOf(old) } as const
-  if (old.kind !== 'address') refuse({ ...fixed, obstacle: 'several' })
-  if (old.details?.dhcp) refuse({ ...fixed, obstacle: 'lease' })
-  if ((old.expiresMs ?? Infinity) <= now.timeMs) refuse({ ...fixed, obstacle: 'overdue' })
+  const isOverdue = (old.expiresMs ?? Infinity) <= now.timeMs
+  if (old.kind !== 'address' || old.details?.dhcp || isOverdue) refuse('not-movable')
   const { ip, networkId, rangeId } = command
   const place = rangeId !== null ? { rangeId } : ip !== null ? { ip } : { count: 1 }
   const request = {
@@ -31,31 +27,19 @@ export function moved(claims: ModelClaims, command: Command<'allocation.move'>):
     facts: { mac: old.details?.mac ?? null, otherMacs: old.details?.otherMacs ?? [] },
   }
   const network = networkFor(claims, request)
-  if (network.family !== old.family) refuse({ ...fixed, obstacle: 'family' })
+  if (network.family !== old.family) refuse('not-movable')
   if (network.id === old.networkId && ip === formatAddress(old.family, old.first)) return old
 
-  const goBack = claims.save()
-  const earlierCount = claims.warnings.length
   const [cell] = ip === null ? [] : space.cells(network, single(parseAddress(ip)?.value ?? 0n))
   const { allocation: made } = allocated(claims, request) as { allocation: Allocation }
   const others = space.allocations.filter(one => isLive(one) && one.networkId === network.id)
-  try {
-    if (cell !== undefined && !command.force) checkUnclaimed(cell, textOf(made))
-    checkNamesApart([...others.filter(({ id }) => id !== old.id), old])
-  } catch (error) {
-    goBack()
-    throw error
-  }
-  const ofArrival = claims.warnings.splice(earlierCount)
-  const what = settingAt(claims, old)
-  if (what !== null) claims.warnings.push({ code: 'setting-stays-behind', ip: textOf(old), what })
+  if (cell !== undefined && !command.force) checkUnclaimed(cell)
+  checkNamesApart([...others.filter(({ id }) => id !== old.id), old])
   const tags = tagsAfterMove(claims, old, made)
-  const details = old.details ?? noDetails(null)
+  const details = old.details ?? noDetails()
   const requests = space.requests.leaving(old)
-  claims.put({ ...old, details: { ...details, movedTo: pointerTo(made) } })
   claims.release(release(old.id), true)
-  claims.warnings.push(...ofArrival)
-  const { promises: _, promisesAtMs: __, keptMask: ___, ...kept } = details
+  const { promises: _, promisesAtMs: __, ...kept } = details
   const { promises, promisesAtMs = 0 } = made.details ?? {}
   for (const name of old.holders ?? [])
     space.requests = space.requests.with(made, name, requests.of(old, name))
@@ -67,15 +51,15 @@ export function moved(claims: ModelClaims, command: Command<'allocation.move'>):
       ...kept,
       ...(promises && { promises, promisesAtMs }),
       formerMacs: [],
-      movedFrom: pointerTo(old),
+      movedFrom: { id: old.id, vrfId: old.vrfId, ip: formatAddress(old.family, old.first) },
     },
   })
 }
 
-function checkUnclaimed({ gateway, reservation }: Cell, ip: string): void {
+function checkUnclaimed({ gateway, reservation }: Cell): void {
   if (reservation !== null && !reservation.discovered && !reservation.isKept)
-    refuse({ code: 'address-reserved', ip, holder: reservation.holder })
-  if (gateway) refuse({ code: 'address-is-gateway', ip })
+    refuse('address-reserved')
+  if (gateway) refuse('address-is-gateway')
 }
 
 function tagsAfterMove(claims: ModelClaims, old: Allocation, made: Allocation): readonly string[] {
@@ -86,7 +70,6 @@ function tagsAfterMove(claims: ModelClaims, old: Allocation, made: Allocation): 
   if (isOwn(newSite)) return old.tags
   if (newSite !== null && isOwn(siteAround(claims, old)))
     return old.tags.map(tag => (tag.startsWith('site=') ? `site=${newSite}` : tag))
-  claims.warnings.push({ code: 'host-keeps-site', ip: textOf(made), site })
   return old.tags
 }
 
@@ -97,15 +80,4 @@ function siteAround({ space }: ModelClaims, { networkId }: Allocation): string |
     .sort((a, b) => b.prefixLength - a.prefixLength)
     .flatMap(({ tags }) => tagValue(tags, 'site') ?? [])
   return sites[0] ?? null
-}
-
-function settingAt({ space }: ModelClaims, old: Allocation) {
-  const home = space.network(old.networkId)
-  if (home?.subnet?.gateway === old.first) return 'gateway'
-  const scope = home && dhcpOf(home)
-  return scope && [...space.wires.values()].flat().includes(textOf(old)) ? 'node' : null
-}
-
-function pointerTo(other: Allocation) {
-  return { id: other.id, vrfId: other.vrfId, ip: textOf(other) }
 }

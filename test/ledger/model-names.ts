@@ -10,8 +10,6 @@ import {
 import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
 import { edited } from './model-edits.js'
-import { renewalWarnings } from './model-expiry.js'
-import { textOf } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { refuse } from './model-refused.js'
 import { contains, isInside, isLive, type ModelSpace } from './model-space.js'
@@ -93,12 +91,9 @@ function repeated(
 ): Result | null {
   const { space } = claims
   if (found[0] === undefined) return null
-  const held =
-    found.find(one => matches(space, one, place)) ??
-    refuse({ code: 'holder-differs', name, value: textOf(found[0]) })
+  const held = found.find(one => matches(space, one, place)) ?? refuse('holder-differs')
   note(held.networkId === networkId ? 'a holder asked again' : 'a holder found further in')
   const allocation = ttlMs === null && !permanent ? held : leased(claims, held, name, ttlMs)
-  if (ttlMs !== null) claims.warnings.push(...renewalWarnings(held, allocation.expiresMs))
   space.requests = space.requests.naming(held, name, networkId)
   return { type: 'allocation', allocation, repeated: true }
 }
@@ -149,26 +144,16 @@ function matches(space: ModelSpace, held: Allocation, place: Wanted): boolean {
 export function letGo(claims: ModelClaims, { name }: Command<'holder.release'>): Result {
   const weight = (one: Allocation) => Number(one.last - one.first) + (one.kind === 'block' ? 1 : 0)
   const held = heldBy(claims.space, name).sort((a, b) => weight(a) - weight(b))
-  const goBack = claims.save()
-  try {
-    for (const one of held) {
-      const holders = (one.holders ?? []).filter(other => other !== name)
-      if (holders.length > 0) leave(claims, one, holders)
-      else claims.release({ type: 'allocation.release', id: one.id, ifRevision: null })
-    }
-  } catch (error) {
-    goBack()
-    throw error
+  for (const one of held) {
+    const holders = (one.holders ?? []).filter(other => other !== name)
+    if (holders.length > 0) leave(claims, one, holders)
+    else claims.release({ type: 'allocation.release', id: one.id, ifRevision: null })
   }
   return { type: 'holders', released: held.length, next: null }
 }
 
-/** Refuses if an allocation has a name that an earlier one has. */
+/** Refuses if two of the allocations have the same holder. */
 export function checkNamesApart(allocations: readonly Allocation[]): void {
-  allocations.forEach((allocation, at) => {
-    for (const name of allocation.holders ?? []) {
-      const other = allocations.slice(0, at).find(one => one.holders?.includes(name))
-      if (other !== undefined) refuse({ code: 'holder-taken', name, value: textOf(other) })
-    }
-  })
+  const names = allocations.flatMap(({ holders }) => holders ?? [])
+  if (new Set(names).size < names.length) refuse('holder-taken')
 }

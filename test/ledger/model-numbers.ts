@@ -6,11 +6,10 @@ import type {
   NumberFigures,
   NumberPool,
   Result,
-  Warning,
 } from '../../src/ledger/index.js'
 import { note } from './model-cases.js'
 import { edited } from './model-edits.js'
-import { type Now, refuse } from './model-refused.js'
+import { checkRevision, type Now, refuse } from './model-refused.js'
 import type { ModelSpace } from './model-space.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
@@ -26,9 +25,7 @@ const overlap = (one: Range, other: Range) =>
   Math.max(one.rangeStart, other.rangeStart) <= Math.min(one.rangeEnd, other.rangeEnd)
 
 function checkOrder({ rangeStart, rangeEnd }: Range): void {
-  const reason = `must not be below the start, ${rangeStart}`
-  if (rangeEnd < rangeStart)
-    refuse({ code: 'invalid', field: 'range_end', value: `${rangeEnd}`, reason })
+  if (rangeEnd < rangeStart) refuse('invalid')
 }
 
 export class ModelNumbers {
@@ -56,23 +53,11 @@ export class ModelNumbers {
     return { total, allocated, available: this.free(pool).length }
   }
 
-  /** For a pool that was just created. */
-  warningsOf(name: string): Warning[] {
-    const vlanPools = this.pools.filter(({ kind }) => kind === 'vlan')
-    const pool = vlanPools.find(one => one.name === name)
-    const other =
-      pool &&
-      vlanPools.find(
-        one => one !== pool && one.administrator === pool.administrator && overlap(one, pool),
-      )
-    return other ? [{ code: 'vlan-ids-shared', pool: name, other: other.name }] : []
-  }
-
   create(command: Of<'number-pool.create'>): Result {
     const { type: _, details: __, ...facts } = command
     const holder = this.pools.find(pool => pool.name === facts.name)
     checkOrder(facts)
-    if (holder) refuse({ code: 'pool-exists', kind: 'number', pool: facts.name, id: holder.id })
+    if (holder) refuse('pool-exists')
     this.ids.pool += 1
     const { revision, timeMs } = this.now
     const times = { createdMs: timeMs, updatedMs: timeMs, revision }
@@ -83,7 +68,7 @@ export class ModelNumbers {
 
   update(command: Of<'number-pool.update'>): Result {
     const old = this.find(command.name)
-    this.checkRevision(command.ifRevision, old.revision)
+    checkRevision(command.ifRevision, old)
     this.checkRange(old, { ...old, ...command.set })
     const pool = edited(this.now, old, { ...old, ...command.set })
     this.pools = this.pools.map(other => (other.id === old.id ? pool : other))
@@ -92,10 +77,10 @@ export class ModelNumbers {
 
   delete(command: Of<'number-pool.delete'>): Result {
     const pool = this.find(command.name)
-    this.checkRevision(command.ifRevision, pool.revision)
+    checkRevision(command.ifRevision, pool)
     const numbers = this.figures(pool).allocated
     if (numbers > 0 && !command.withContents && pool.kind !== 'rt' && pool.kind !== 'rd')
-      refuse({ code: 'pool-has-numbers', pool: pool.name, numbers })
+      refuse('pool-has-numbers')
     for (const claim of this.claims) {
       if (isLive(claim) && claim.poolId === pool.id) this.end(claim)
     }
@@ -108,10 +93,7 @@ export class ModelNumbers {
     const pool = this.find(command.pool)
     const lowest = this.free(pool).find(one => pool.kind !== 'vlan' || !this.isUsedBare(one))
     const value = command.value === null ? lowest : this.named(pool, command.value)
-    if (value === undefined) {
-      const exhausted = { pool: pool.name, wanted: '1', free: '0' }
-      return refuse({ code: 'pool-exhausted', kind: 'number', ...exhausted })
-    }
+    if (value === undefined) return refuse('pool-exhausted')
     if (command.value === null && value !== this.free(pool)[0]) note('a VLAN number skipped')
     this.ids.claim += 1
     const { revision, timeMs: allocatedMs } = this.now
@@ -122,7 +104,7 @@ export class ModelNumbers {
       status: 'allocated',
       allocatedMs,
       releasedMs: null,
-      creatorId: this.now.userId,
+      creatorId: null,
     } as const
     const number = { id: this.ids.claim, poolId: pool.id, value, ...facts, revision, details: null }
     this.claims.push(number)
@@ -134,10 +116,8 @@ export class ModelNumbers {
     const claim = this.claims.find(
       one => isLive(one) && one.poolId === pool.id && textOf(pool, one.value) === command.value,
     )
-    if (claim === undefined) {
-      return refuse({ code: 'number-not-found', pool: pool.name, value: command.value })
-    }
-    this.checkRevision(command.ifRevision, claim.revision)
+    if (claim === undefined) return refuse('number-not-found')
+    checkRevision(command.ifRevision, claim)
     return { type: 'number', number: this.end(claim), pool }
   }
 
@@ -152,16 +132,12 @@ export class ModelNumbers {
   private checkRange(old: NumberPool, pool: NumberPool): void {
     checkOrder(pool)
     const own = this.claims.filter(claim => isLive(claim) && claim.poolId === pool.id)
-    const values = own.map(({ value }) => value).sort((a, b) => a - b)
-    for (const value of [...values.slice(0, 1), ...values.slice(-1)])
-      if (value < pool.rangeStart || value > pool.rangeEnd)
-        refuse({ code: 'number-outside-pool', pool: pool.name, value: textOf(pool, value) })
+    if (own.some(({ value }) => value < pool.rangeStart || value > pool.rangeEnd))
+      refuse('number-outside-pool')
     const other = this.pools
       .filter(one => one.kind === pool.kind && one.administrator === pool.administrator)
       .find(one => one.id !== pool.id && overlap(one, pool) && !overlap(one, old))
-    if (other === undefined) return
-    const ends = { first: textOf(other, other.rangeStart), last: textOf(other, other.rangeEnd) }
-    refuse({ code: 'number-pools-overlap', pool: pool.name, other: other.name, ...ends })
+    if (other !== undefined) refuse('number-pools-overlap')
   }
 
   /** Whether a network has the number, and names no VLAN for it. */
@@ -191,27 +167,7 @@ export class ModelNumbers {
 
   /** An explicitly requested number: it must be in the pool's range and free. */
   private named(pool: NumberPool, value: string): number {
-    const { rangeStart, rangeEnd } = pool
-    for (let number = rangeStart; number <= rangeEnd; number += 1) {
-      if (textOf(pool, number) !== value) continue
-      const claim = this.live(pool).find(one => one.value === number)
-      if (claim === undefined) return number
-      const holder = this.pools.find(other => other.id === claim.poolId)?.name
-      const owner = claim.owner === null ? '' : ` (${claim.owner})`
-      const text = `${pool.kind === 'vlan' ? 'VLAN ' : ''}${value}${claim.name === null ? '' : ` '${claim.name}'`} of pool ${holder}${owner}`
-      const isShared = pool.kind === 'vlan' && claim.poolId !== pool.id
-      return refuse({
-        code: 'number-taken',
-        pool: pool.name,
-        value,
-        holder: text,
-        holderPoolId: claim.poolId,
-        ...(isShared && { obstacle: 'same-domain' }),
-      })
-    }
-    const ends = `${textOf(pool, rangeStart)} to ${textOf(pool, rangeEnd)}`
-    const reason = `must be from ${ends}, in that spelling`
-    return refuse({ code: 'invalid', field: 'value', value, reason })
+    return this.free(pool).find(number => textOf(pool, number) === value) ?? refuse('number-taken')
   }
 
   /** Releases the claim. */
@@ -224,15 +180,10 @@ export class ModelNumbers {
 
   private find(name: string): NumberPool {
     const pool = this.pools.find(pool => pool.name === name)
-    return pool ?? refuse({ code: 'pool-not-found', kind: 'number', pool: name })
+    return pool ?? refuse('pool-not-found')
   }
 
   private answer(pool: NumberPool): Result {
     return { type: 'number-pool', pool, figures: this.figures(pool) }
-  }
-
-  private checkRevision(expected: number | null, actual: number): void {
-    if (expected !== null && expected !== actual)
-      refuse({ code: 'revision-mismatch', expected, actual })
   }
 }

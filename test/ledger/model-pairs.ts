@@ -1,13 +1,7 @@
 // Chooses the networks of a dual-stack host by comparing every pair. Part of the slow reference model.
 
 import { isDeepStrictEqual } from 'node:util'
-import {
-  type Command,
-  formatCidr,
-  type Network,
-  type Result,
-  type TransactionStep,
-} from '../../src/ledger/index.js'
+import type { Command, Network, Result, TransactionStep } from '../../src/ledger/index.js'
 import { slugOf } from '../../src/lib/index.js'
 import { note } from './model-cases.js'
 import { usableNetworks } from './model-choice.js'
@@ -63,11 +57,7 @@ export class ModelPairs {
     if (!one || !other || answers.every(({ repeated }) => repeated)) return
     const hasNoVlans = !one.subnet?.vlanId && !other.subnet?.vlanId
     if (this.#shareVlan(one, other) || (hasNoVlans && this.#shareSite(one, other))) return
-    refuse({
-      code: 'dual-stack-split',
-      cidr: formatCidr(one),
-      other: formatCidr(other),
-    })
+    refuse('dual-stack-split')
   }
 
   #shareVlan(one: Network, other: Network): boolean {

@@ -1,11 +1,9 @@
 // Which network and which addresses an allocation gets. Part of the slow reference model that the ledger is compared with.
 
-import { isDeepStrictEqual } from 'node:util'
 import {
   asNetwork,
   type CreateAllocationCommand,
   formatAddress,
-  formatCidr,
   isSingleAddress,
   type Network,
   parseAddress,
@@ -15,14 +13,13 @@ import {
 import { note } from './model-cases.js'
 import type { ModelClaims, Place } from './model-claims.js'
 import { carriedOver, detailsAfter, noDetails } from './model-details.js'
-import { aboutRange, coveredBy, isHolder, takenAt } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
-import { giveWayWithWarning, isKept, isNobodys, keptIn } from './model-kept.js'
+import { giveWay, isKept, isNobodys, keptIn } from './model-kept.js'
 import { askedAgain, askedInFormerNetwork, noteFirst } from './model-names.js'
 import { promisedTo, promising, yielding } from './model-promises.js'
-import { refuse } from './model-refused.js'
+import { isHolder, refuse } from './model-refused.js'
 import { contains, isFree, single } from './model-space.js'
-import { skippedAmong, unusedAmong } from './model-unused.js'
+import { unusedAmong } from './model-unused.js'
 
 type Wanted = CreateAllocationCommand['place']
 
@@ -37,30 +34,24 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   const asked = 'ip' in command.place ? claims.own(network, command.place.ip).cell : null
   const hold = asked && yielding(now, network, asked, { ...command.facts, force: command.force })
   const kept = hold ? promisedTo(now, hold, command.facts) : []
-  const goBack = claims.save()
   if (hold) claims.put({ ...hold, heldUntilMs: null, revision: now.revision })
   const place = choose(claims, network, command.place)
   const [cell] = space.cells(network, single(place.first))
   // Only a single address is converted. A named run just takes the place of those that are kept.
   const converted = (place.kind === 'address' && cell?.reservation) || undefined
-  if (place.kind === 'run') giveWayWithWarning(claims, keptIn(space, network, place))
+  if (place.kind === 'run') giveWay(claims, keptIn(space, network, place))
   // `said`: the optional fields that the command sets, such as the owner or MAC address.
   const { hostname, description, tags, ttlMs, facts: said } = carriedOver(command, converted)
-  const details = said === undefined ? null : detailsAfter(noDetails(now.userId), said)
+  const details = said === undefined ? null : detailsAfter(noDetails(), said)
   const facts = { hostname, description, owner: said?.owner ?? null, tags, ttlMs, details }
   const held = command.holder === undefined ? {} : { holders: [command.holder] }
   const made = claims.claim(stored(claims, network), place, { ...facts, ...held })
-  claims.checkMacNotShared(made, goBack)
+  claims.checkMacNotShared(made)
   if (command.holder !== undefined) noteFirst(space, made, command.holder)
   const allocation = kept.length === 0 ? made : claims.put(promising(now, made, kept))
   if (converted !== undefined) {
     const end = { status: 'converted', allocationId: allocation.id } as const
     claims.putReservation({ ...converted, ...end, endedMs: now.timeMs, revision: now.revision })
-  }
-  for (const status of ['container', 'deprecated', 'reserved'] as const) {
-    const warning = { code: `network-is-${status}`, cidr: formatCidr(network) } as const
-    const isNew = !claims.warnings.some(one => isDeepStrictEqual(one, warning))
-    if (isNew && network.tags.includes(`status=${status}`)) claims.warnings.push(warning)
   }
   if (converted?.details) note('details carried over')
   if (cell?.gateway) note('the gateway allocated')
@@ -87,7 +78,7 @@ export function networkAround(
   // 999 exceeds every prefix length.
   const [network] = space.around(vrfId, family, single(value), 999)
   if (network !== undefined) return network
-  if (!outside) refuse({ code: 'address-in-no-network', ip })
+  if (!outside) refuse('address-in-no-network')
   const made = { createdMs: now.timeMs, revision: now.revision }
   return space.outside(vrfId, family) ?? asNetwork({ id: 0, vrfId, family, ...made })
 }
@@ -110,17 +101,14 @@ export function networkFor(
 }
 
 export function rangeOfId({ space }: ModelClaims, id: number) {
-  return space.ranges.find(range => range.id === id) ?? refuse({ code: 'range-not-found', id })
+  return space.ranges.find(range => range.id === id) ?? refuse('range-not-found')
 }
 
 function choose(claims: ModelClaims, network: Network, place: Wanted): Place {
   if ('ip' in place) return named(claims, network, place.ip)
   if ('address' in place) return named(claims, network, place.address)
   if ('rangeId' in place) return inRange(claims, network, place.rangeId)
-  if (network.isOutside) {
-    const reason = 'must be given: outside every network there is no next free address'
-    refuse({ code: 'invalid', field: 'ip', value: '', reason })
-  }
+  if (network.isOutside) refuse('invalid')
   if ('first' in place) return between(claims, network, place)
   return 'count' in place
     ? lowestRun(claims, network, place.count)
@@ -137,17 +125,14 @@ function named(claims: ModelClaims, network: Network, ip: string): Place {
   const { reservation, covering } = cell
   if (isFree(cell) || cell.gateway || isNobodys(reservation)) return one(value)
   if (reservation === null || !isSingleAddress(reservation) || !isHolder(claims.now, reservation))
-    return refuse(takenAt(claims.now, network, cell, ip))
-  return covering === null ? one(value) : refuse(coveredBy(reservation, covering))
+    return refuse('address-taken')
+  return covering === null ? one(value) : refuse('reservation-covered')
 }
 
 function inRange(claims: ModelClaims, network: Network, id: number): Place {
   const range = rangeOfId(claims, id)
   const free = claims.space.nextFree(network, range)
-  if (free === undefined) {
-    const skipped = skippedAmong(claims.space, network, claims.space.freeForHosts(network, range))
-    return refuse({ code: 'range-full', ...aboutRange(range), ...skipped })
-  }
+  if (free === undefined) return refuse('range-full')
   note('an address from a range')
   return one(free)
 }
@@ -160,37 +145,24 @@ function between(
 ): Place {
   const first = claims.own(network, ends.first).value
   const last = claims.own(network, ends.last).value
-  const reason = 'must not be below first'
-  if (last < first) refuse({ code: 'invalid', field: 'last', value: ends.last, reason })
+  if (last < first) refuse('invalid')
   for (let at = first; at <= last; at++) {
     const ip = formatAddress(network.family, at)
     const { cell } = claims.own(network, ip)
-    if (!isFree(cell) && !isKept(cell.reservation)) refuse(takenAt(claims.now, network, cell, ip))
+    if (!isFree(cell) && !isKept(cell.reservation)) refuse('address-taken')
   }
   return { first, last, kind: first === last ? 'address' : 'run', prefixLength: null }
 }
 
 function lowestRun(claims: ModelClaims, network: Network, count: number): Place {
   const { space } = claims
-  const usable = usableRange(network)
-  const size = usable.last - usable.first + 1n
-  if (count > size) refuse({ code: 'larger-than-network', wanted: `${count}`, size: `${size}` })
-  const free = space.freeForHosts(network)
-  const lowest = (some: readonly bigint[]) => space.lowest(some, BigInt(count), 1n)
-  const first =
-    lowest(unusedAmong(space, network, free)) ??
-    refuse(claims.shortage(network, `${count}`, lowest(free) !== null))
+  const free = unusedAmong(space, network, space.freeForHosts(network))
+  const first = space.lowest(free, BigInt(count), 1n) ?? refuse('no-space')
   if (count === 1) return one(first)
   return { first, last: first + BigInt(count) - 1n, kind: 'run', prefixLength: null }
 }
 
 function block(claims: ModelClaims, network: Network, prefixLength: number): Place {
   claims.checkLength(network, prefixLength)
-  const wanted = `/${prefixLength}`
-  if (prefixLength < network.prefixLength)
-    refuse({ code: 'larger-than-network', wanted, size: `/${network.prefixLength}` })
-  return (
-    claims.findFreeBlock(network, prefixLength) ??
-    refuse(claims.blockShortage(network, prefixLength))
-  )
+  return claims.findFreeBlock(network, prefixLength) ?? refuse('no-space')
 }

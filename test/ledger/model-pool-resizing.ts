@@ -7,12 +7,10 @@ import {
   networkRange,
   parseCidr,
   type Result,
-  reservationText,
 } from '../../src/ledger/index.js'
 import type { Adopted } from './model-adoption.js'
 import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
-import { claimHolder, rangeInTheWay, reserver, textOf } from './model-holders.js'
 import { refuse } from './model-refused.js'
 import { contains } from './model-space.js'
 
@@ -24,24 +22,15 @@ export function checkPoolSpace({ space }: ModelClaims, pool: Network, target: Ne
     grows
       ? liesIn(one, target) && !liesIn(one, pool)
       : one !== pool && liesIn(one, pool) && !liesIn(one, target)
-  const other = space.inTreeOrder(pool.vrfId).find(changesSide)
-  if (other !== undefined)
-    refuse({ code: 'network-in-the-way', cidr, networkId: other.id, network: formatCidr(other) })
-  const [scope] = space.grants
+  if (space.inTreeOrder(pool.vrfId).some(changesSide)) refuse('network-in-the-way')
+  const isGranted = space.grants
     .map(grant => parseCidr(grant.scope.cidr ?? '') as Cidr)
-    .filter(one => liesIn(one, target) && !liesIn(one, pool) && formatCidr(one) !== cidr)
-    .map(formatCidr)
-    .sort()
-  if (scope !== undefined) refuse({ code: 'grant-in-the-way', cidr, scope })
+    .some(one => liesIn(one, target) && !liesIn(one, pool) && formatCidr(one) !== cidr)
+  if (isGranted) refuse('grant-in-the-way')
 }
 
-export function checkNothingAdopted(target: Network, adopted: Adopted): void {
-  const taken = { code: 'range-taken', cidr: formatCidr(target) } as const
-  for (const claim of adopted.claims)
-    refuse({ ...taken, taken: textOf(claim), holder: claimHolder(claim) })
-  for (const one of [...adopted.reservations, ...adopted.displaced])
-    refuse({ ...taken, taken: reservationText(one), holder: reserver(one) })
-  for (const range of adopted.ranges) refuse(rangeInTheWay(taken.cidr, range))
+export function checkNothingAdopted({ claims, reservations, displaced, ranges }: Adopted): void {
+  if ([claims, reservations, displaced, ranges].some(list => list.length > 0)) refuse('range-taken')
 }
 
 /** Resizes the pool, and replaces the grant on its old CIDR if it grows. */
@@ -54,22 +43,16 @@ export function withPoolGrants(
   const { space, now } = model
   const grows = target.prefixLength < pool.prefixLength
   const grant = space.grants.find(({ scope }) => grows && scope.cidr === formatCidr(pool))
-  const goBack = model.save()
   space.grants = space.grants.filter(one => one !== grant)
-  try {
-    const result = resize()
-    if (grant !== undefined && !now.isAdmin) refuse({ code: 'carry-not-permitted', what: 'grants' })
-    const scope = grant && { ...grant.scope, cidr: formatCidr(target) }
-    if (grant && scope && !space.grants.some(one => one.scope.cidr === scope.cidr)) {
-      const made = { id: ++space.lastGrantId, createdMs: now.timeMs, revision: now.revision }
-      space.grants = [...space.grants, { ...grant, ...made, scope }]
-    }
-    note(grows ? 'a pool grew' : 'a pool shrank')
-    return result
-  } catch (error) {
-    goBack()
-    throw error
+  const result = resize()
+  if (grant !== undefined && !now.isAdmin) refuse('carry-not-permitted')
+  const scope = grant && { ...grant.scope, cidr: formatCidr(target) }
+  if (grant && scope && !space.grants.some(one => one.scope.cidr === scope.cidr)) {
+    const made = { id: ++space.lastGrantId, createdMs: now.timeMs, revision: now.revision }
+    space.grants = [...space.grants, { ...grant, ...made, scope }]
   }
+  note(grows ? 'a pool grew' : 'a pool shrank')
+  return result
 }
 
 function liesIn(inner: Cidr, outer: Cidr): boolean {

@@ -1,7 +1,6 @@
 // IP pools and their blocks. Part of the slow reference model that the ledger is compared with.
 
 import {
-  addressBits,
   type Command,
   formatCidr,
   lastAddress,
@@ -14,12 +13,11 @@ import {
 } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { edited } from './model-edits.js'
-import { rangeInTheWay } from './model-holders.js'
 import { passHolds } from './model-holds.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { giveWay, keptIn, reservedFirmly } from './model-kept.js'
 import { withKeptSites } from './model-labels.js'
-import { type Now, refuse } from './model-refused.js'
+import { checkRevision, type Now, refuse } from './model-refused.js'
 import { isHeld, isLive, rangeOf } from './model-space.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
@@ -52,24 +50,16 @@ export class ModelPools {
     const { space } = this.claims
     const cidr = parseCidr(command.cidr)
     if ('reason' in cidr) throw new Error('the test makes no wrong CIDRs')
-    if (name === '')
-      refuse({ code: 'invalid', field: 'name', value: '', reason: 'must not be empty' })
+    if (name === '') refuse('invalid')
     this.checkStrategy(strategy, cidr.family)
     // The pool that already has this name, if any.
     const holder = space.networks.find(network => network.pool?.name === name)?.pool
-    if (holder) refuse({ code: 'pool-exists', kind: 'ip', pool: name, id: holder.id })
+    if (holder) refuse('pool-exists')
     // The network that already has this CIDR, if any.
     const there = space.at(1, cidr)
-    if (there?.pool) {
-      const at = { networkId: there.id, cidr: formatCidr(there) }
-      refuse({ code: 'network-has-pool', ...at, pool: there.pool.name })
-    }
-    const goBack = this.claims.save()
+    if (there?.pool) refuse('network-has-pool')
     const network = there ?? this.claims.createNetwork(networkFor(command))
-    for (const range of space.rangesIn(network)) {
-      goBack()
-      refuse(rangeInTheWay(`the pool ${formatCidr(cidr)}`, range))
-    }
+    if (space.rangesIn(network).length > 0) refuse('range-in-the-way')
     this.lastId += 1
     const made = { strategyRevision: this.now.revision, createdMs: this.now.timeMs }
     const pool = { id: this.lastId, name, description, strategy, ...made }
@@ -83,7 +73,7 @@ export class ModelPools {
 
   update(command: Of<'pool.update'>): Result {
     const { network, pool } = this.find(command.name)
-    this.checkRevision(command.ifRevision, network.revision)
+    checkRevision(command.ifRevision, network)
     const { strategy } = command.set
     if (strategy !== undefined) this.checkStrategy(strategy, network.family)
     // `strategyRevision` is the revision at which the strategy last changed.
@@ -95,16 +85,14 @@ export class ModelPools {
   delete(command: Of<'pool.delete'>): Result {
     const { network } = this.find(command.name)
     const { space } = this.claims
-    this.checkRevision(command.ifRevision, network.revision)
+    checkRevision(command.ifRevision, network)
     const blocks = this.blocks(network)
     const others = space.claims(network.id, rangeOf(network)).filter(isLive).length - blocks.length
-    if (others > 0) refuse({ code: 'pool-in-use', pool: command.name, allocations: others })
+    if (others > 0) refuse('pool-in-use')
     const reservations = reservedFirmly(space, network).length
     // Whether the network is more than a pool, and so stays when the pool is deleted.
     const isMore = network.subnet !== null || network.region !== null
-    if (reservations > 0 && !isMore) {
-      refuse({ code: 'network-in-use', id: network.id, allocations: 0, reservations })
-    }
+    if (reservations > 0 && !isMore) refuse('network-in-use')
     if (!isMore) passHolds(this.claims, network)
     for (const block of blocks) {
       const released = { status: 'released', releasedMs: this.now.timeMs } as const
@@ -134,27 +122,10 @@ export class ModelPools {
   allocate(command: Of<'block.allocate'>): Result {
     const { pool: name, prefixLength, description, owner, ttlMs } = command
     const { network } = this.find(name)
-    const bits = addressBits(network.family)
-    if (prefixLength < network.prefixLength || prefixLength > bits) {
-      const reason = `must be a whole number from ${network.prefixLength}, the pool's own, to ${bits}`
-      refuse({ code: 'invalid', field: 'prefix_length', value: `${prefixLength}`, reason })
-    }
+    this.claims.checkLength(network, prefixLength)
     checkMayAllocate(this.claims.space, network)
     // `findFreeBlock` finds a free block; it does not release anything.
-    const place = this.claims.findFreeBlock(network, prefixLength)
-    if (place === null) {
-      const free = String(this.figures(network).available)
-      const wanted = `/${prefixLength}`
-      const { skipped } = this.claims.blockShortage(network, prefixLength)
-      return refuse({
-        code: 'pool-exhausted',
-        kind: 'ip',
-        pool: name,
-        wanted,
-        free,
-        ...(skipped && { skipped }),
-      })
-    }
+    const place = this.claims.findFreeBlock(network, prefixLength) ?? refuse('pool-exhausted')
     const facts = { hostname: null, description, owner, tags: [], ttlMs }
     return { type: 'block', allocation: this.claims.claim(network, place, facts), network }
   }
@@ -166,7 +137,7 @@ export class ModelPools {
       ({ family, first, prefixLength }) =>
         formatCidr({ family, first, prefixLength: prefixLength ?? 0 }) === cidr,
     )
-    if (block === undefined) return refuse({ code: 'block-not-found', pool, cidr })
+    if (block === undefined) return refuse('block-not-found')
     const { ifRevision } = command
     const allocation = this.claims.release({ type: 'allocation.release', id: block.id, ifRevision })
     return { type: 'block', allocation, network }
@@ -181,7 +152,7 @@ export class ModelPools {
 
   private find(name: string): { network: Network; pool: PoolFacet } {
     const network = this.claims.space.networks.find(network => network.pool?.name === name)
-    if (!network?.pool) return refuse({ code: 'pool-not-found', kind: 'ip', pool: name })
+    if (!network?.pool) return refuse('pool-not-found')
     return { network, pool: network.pool }
   }
 
@@ -198,14 +169,7 @@ export class ModelPools {
   }
 
   private checkStrategy(strategy: string, family: number): void {
-    if (strategy !== 'sparse' || family === 6) return
-    const reason = 'is for IPv6 only: IPv4 has no room to leave gaps'
-    refuse({ code: 'invalid', field: 'strategy', value: strategy, reason })
-  }
-
-  private checkRevision(expected: number | null, actual: number): void {
-    if (expected !== null && expected !== actual)
-      refuse({ code: 'revision-mismatch', expected, actual })
+    if (strategy === 'sparse' && family !== 6) refuse('invalid')
   }
 }
 

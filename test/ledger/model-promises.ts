@@ -1,12 +1,6 @@
 // What DHCP clients were told. Part of the slow reference model that the ledger is compared with. The tests correct no
 // clock, upgrade nothing, and use fewer MACs than an address can remember.
-import type {
-  Allocation,
-  AllocationFacts,
-  DhcpPromise,
-  Network,
-  Warning,
-} from '../../src/ledger/index.js'
+import type { Allocation, AllocationFacts, DhcpPromise, Network } from '../../src/ledger/index.js'
 import type { Now } from './model-refused.js'
 import type { Cell } from './model-space.js'
 
@@ -73,12 +67,4 @@ export function yielding(
   if (claim === null || promises.length === 0) return null
   if (promisedTo(now, claim, asker).length === promises.length) return claim
   return asker.force && plainHoldEndMs(network, claim) <= now.timeMs ? claim : null
-}
-
-export function warningOf(
-  code: 'held-for-client' | 'address-handed-over',
-  ip: string,
-  { mac, untilMs }: DhcpPromise,
-): Warning {
-  return { code, ip, mac, until: new Date(untilMs).toISOString() }
 }

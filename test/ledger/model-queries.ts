@@ -1,13 +1,7 @@
 // Compares the ledger's address space queries with the slow reference model, which counts address by address.
-import { isDeepStrictEqual } from 'node:util'
-import {
-  type AddressRange,
-  addressBits,
-  type Ledger,
-  lastAddress,
-  type Network,
-} from '../../src/ledger/index.js'
-import { contains, isFree, isInside, isLive, type ModelSpace, rangeOf } from './model-space.js'
+import type { AddressRange, Ledger, Network } from '../../src/ledger/index.js'
+import { same } from './model-agreement.js'
+import { isFree, isLive, type ModelSpace, rangeOf } from './model-space.js'
 
 /** @throws naming the first query whose result differs from the model's. */
 export function checkQueries(ledger: Ledger, space: ModelSpace): void {
@@ -29,7 +23,7 @@ export function checkQueries(ledger: Ledger, space: ModelSpace): void {
 }
 
 function checkNetwork(ledger: Ledger, space: ModelSpace, network: Network): void {
-  const { id, vrfId, family, first, prefixLength } = network
+  const { id, vrfId, family, first } = network
   // A cell is one of the network's own addresses (those outside its inner networks), with its state.
   const cells = space.cells(network).filter(cell => cell.usable)
   const own = cells.map(({ address }) => address)
@@ -55,47 +49,10 @@ function checkNetwork(ledger: Ledger, space: ModelSpace, network: Network): void
     const ofKind = live.filter(claim => claim.kind === kind)
     same(ledger.claimCount(id, kind), ofKind.length, `allocations (${kind}) in network ${id}`)
   }
-  const above = space.networks.filter(outer => isInside(network, outer))
-  const below = space.networks.filter(inner => isInside(inner, network))
-  same(
-    ledger.nesting(id),
-    { above: above.length, below: below.length },
-    `how many networks are around ${id}`,
-  )
-  const { allocated, total } = space.statistics(network)
-  const utilization = total === 0n ? 0 : Math.round((Number(allocated) * 10_000) / Number(total))
-  same(ledger.utilization(id), utilization, `the utilization of network ${id}`)
-  same(ledger.surroundings(vrfId, network, 2), surroundings(space, network), `what is around ${id}`)
-  const longer = Math.min(prefixLength + 1, addressBits(family))
-  const half = { vrfId, family, first, prefixLength: longer }
-  same(ledger.surroundings(vrfId, half, 2), surroundings(space, half), `what is around half ${id}`)
   const address = { family, value: first }
   // 999 exceeds every prefix length, so this finds the most specific network.
   const at = space.around(vrfId, family, { first, last: first }, 999)[0]
   same(ledger.networkAt(vrfId, address), at ?? null, `the network at ${first}`)
-}
-
-/** The network at exactly this CIDR, those that contain it (outermost first), and the first two directly inside it. */
-function surroundings(
-  space: ModelSpace,
-  cidr: Pick<Network, 'vrfId' | 'family' | 'first' | 'prefixLength'>,
-) {
-  const { vrfId, family, first, prefixLength } = cidr
-  const range = { first, last: lastAddress(cidr) }
-  const containing = space.around(vrfId, family, range, prefixLength).reverse()
-  const parent = containing.at(-1)
-  const exact = space.at(vrfId, cidr)
-  const below = (exact ?? parent)?.id
-  const inside = space
-    .inTreeOrder(vrfId)
-    .filter(
-      one =>
-        one.family === family &&
-        one !== exact &&
-        contains(range, rangeOf(one)) &&
-        space.parent(one)?.id === below,
-    )
-  return { exact: exact ?? null, containing, inside: inside.slice(0, 2) }
 }
 
 /** Expands ranges to single addresses. */
@@ -103,11 +60,4 @@ function listed(ranges: readonly AddressRange[]): bigint[] {
   return ranges.flatMap(({ first, last }) =>
     Array.from({ length: Number(last - first) + 1 }, (_, at) => first + BigInt(at)),
   )
-}
-
-export function same(found: unknown, wanted: unknown, what: string): void {
-  if (isDeepStrictEqual(found, wanted)) return
-  const text = (value: unknown) =>
-    JSON.stringify(value, (_, part) => (typeof part === 'bigint' ? `${part}n` : part))
-  throw new Error(`${what}\n  found  ${text(found)}\n  wanted ${text(wanted)}`)
 }

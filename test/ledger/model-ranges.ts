@@ -5,7 +5,6 @@ import {
   type AddressRange,
   type Command,
   formatAddress,
-  formatCidr,
   type Network,
   parseAddress,
   type Range,
@@ -13,10 +12,9 @@ import {
 } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { edited } from './model-edits.js'
-import { endsText, rangeInTheWay, textOf } from './model-holders.js'
 import { keptIn, meetRange } from './model-kept.js'
 import { networkAround, rangeOfId, stored } from './model-placement.js'
-import { refuse } from './model-refused.js'
+import { checkRevision, refuse } from './model-refused.js'
 import { contains, rangeOf, single, touches } from './model-space.js'
 
 type Target = { readonly id: number; readonly ifRevision: number | null }
@@ -63,14 +61,12 @@ export class ModelRanges {
     const opened = claims.space.ranges.find(({ id }) => id === command.id)
     if (opened !== undefined) return opened
     const run = claims.findLive(command)
-    if (run.kind !== 'run') invalid('id', textOf(run), 'is no run of several addresses')
+    if (run.kind !== 'run') refuse('invalid')
     const network = claims.findNetwork(run.networkId)
     this.checkPlace(network, run, null)
     claims.end(run, 'released', 0)
     const { id, first, last, hostname: name, description, tags, allocatedMs: createdMs } = run
-    const keptMask = run.details?.keptMask
-    const mask = keptMask === undefined ? {} : { keptMask }
-    return this.put(network, { id, first, last, name, description, tags, createdMs, ...mask })
+    return this.put(network, { id, first, last, name, description, tags, createdMs })
   }
 
   private put(
@@ -84,37 +80,24 @@ export class ModelRanges {
 
   private find({ id, ifRevision: expected }: Target): Range {
     const range = rangeOfId(this.claims, id)
-    if (expected === null || expected === range.revision) return range
-    return refuse({ code: 'revision-mismatch', expected, actual: range.revision })
+    checkRevision(expected, range)
+    return range
   }
 
   private checkPlace(network: Network, ends: AddressRange, own: Range | null): void {
     const { space } = this.claims
-    const text = endsText({ ...ends, family: network.family })
-    if (network.pool !== null)
-      invalid('first', text, `lies in the pool ${network.pool.name}, and pools have no ranges`)
-    const inner = space.children(network).findLast(child => touches(rangeOf(child), ends))
-    if (inner !== undefined) {
-      const obstacle = { networkId: inner.id, network: formatCidr(inner) }
-      refuse({ code: 'network-in-the-way', cidr: text, ...obstacle })
-    }
-    const other = space.rangesIn(network, ends).find(range => range !== own)
-    if (other !== undefined) refuse(rangeInTheWay(text, other))
+    // Pools have no ranges.
+    if (network.pool !== null) refuse('invalid')
+    if (space.children(network).some(child => touches(rangeOf(child), ends)))
+      refuse('network-in-the-way')
+    if (space.rangesIn(network, ends).some(range => range !== own)) refuse('range-in-the-way')
   }
 }
 
 function endsIn(network: Network, firstText: string, lastText: string): AddressRange {
   const [first, last] = [parseAddress(firstText) as Address, parseAddress(lastText) as Address]
-  if (first.family !== last.family) invalid('last', lastText, 'must be of one family with first')
-  if (last.value < first.value) invalid('last', lastText, 'must not be below first')
   const isInside = ({ family, value }: Address) =>
     family === network.family && contains(rangeOf(network), single(value))
-  const reason = `is not in ${formatCidr(network)}, and a range lies in one network`
-  if (!isInside(first)) invalid('first', firstText, reason)
-  if (!isInside(last)) invalid('last', lastText, reason)
+  if (!isInside(first) || !isInside(last) || last.value < first.value) refuse('invalid')
   return { first: first.value, last: last.value }
-}
-
-function invalid(field: string, value: string, reason: string): never {
-  return refuse({ code: 'invalid', field, value, reason })
 }

@@ -1,15 +1,31 @@
 // Shared by the rules of the ledger's slow reference model: how to refuse a command, and the command's context.
-import type { Refusal } from '../../src/ledger/index.js'
+import type { Refusal, Reservation, Result } from '../../src/ledger/index.js'
 
-/** Thrown by a rule of the model; Model turns it into an outcome. */
+/** Why the model refuses. It explains the rule, but the ledger may give another reason if several apply. */
+export type Reason = Refusal['code']
+
+/** What the model expects of a request. */
+export type Verdict = { readonly revision: number; readonly originalRevision: number } & (
+  | { readonly ok: true; readonly result: Result }
+  | { readonly ok: false; readonly refusal: { readonly code: Reason } }
+)
+
+/** Thrown by a rule of the model. Model then rolls back whatever the command has changed. */
 export class Refused extends Error {
-  constructor(readonly refusal: Refusal) {
-    super(refusal.code)
+  constructor(readonly code: Reason) {
+    super(code)
   }
 }
 
-export const refuse = (refusal: Refusal): never => {
-  throw new Refused(refusal)
+export function refuse(code: Reason): never {
+  throw new Refused(code)
+}
+
+export function checkRevision(
+  expected: number | null,
+  { revision }: { readonly revision: number },
+): void {
+  if (expected !== null && expected !== revision) refuse('revision-mismatch')
 }
 
 /** Log index, time and caller of the command being applied. */
@@ -20,7 +36,12 @@ export type Now = {
   /** null: nobody signed in. */
   userId: number | null
   isAdmin: boolean
-  isMember: boolean
+}
+
+/** Whether the caller holds the reservation: by user id, or by actor name if neither side has a user id. */
+export function isHolder(now: Now, { holder, holderId }: Reservation): boolean {
+  if (holderId === null && now.userId === null) return holder === now.actor
+  return holderId === now.userId
 }
 
 /** @param attempt must change nothing before it refuses @returns null if it is refused */

@@ -1,8 +1,8 @@
 // Compares the ledger's queries on countries and regions (10.X.Y.0/24 networks) with the slow reference model.
 import type { Ledger, Network } from '../../src/ledger/index.js'
 import type { Model } from './model.js'
+import { same } from './model-agreement.js'
 import { hostsIn } from './model-hosts.js'
-import { same } from './model-queries.js'
 import { isInside, type ModelSpace } from './model-space.js'
 
 /** @throws naming the first query whose result differs from the model's. */

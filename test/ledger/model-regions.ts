@@ -12,18 +12,17 @@ import {
   type Reservation,
   type Result,
 } from '../../src/ledger/index.js'
-import { checkUnused, type ModelClaims } from './model-claims.js'
+import type { ModelClaims } from './model-claims.js'
 import type { ModelCountries } from './model-countries.js'
-import { noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
 import { setAsideWithin } from './model-grant-cuts.js'
 import { passHolds } from './model-holds.js'
 import { hostsIn, type ModelHosts } from './model-hosts.js'
-import { giveWay, keptIn, reservedFirmly } from './model-kept.js'
+import { giveWay, reservedFirmly } from './model-kept.js'
 import { tagsAfterEdit, unnamedLabels, withKeptSites } from './model-labels.js'
-import { type Now, refuse } from './model-refused.js'
+import { checkRevision, type Now, refuse } from './model-refused.js'
 import { contains, isLive, rangeOf, touches } from './model-space.js'
-import { skippedAmong, unusedAmong } from './model-unused.js'
+import { unusedAmong } from './model-unused.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 
@@ -43,18 +42,19 @@ export class ModelRegions {
   /** @param converting the reservation that is being converted into this region */
   make(cidr: string, facts: RegionFacts, converting: Reservation | null = null): Network {
     const { name, owner, description, tags } = facts
-    if (!/^10\.\d+\.\d+\.0\/24$/.test(cidr)) {
-      const reason = 'must be 10.X.Y.0/24, with X and Y from 0 to 255'
-      refuse({ code: 'invalid', field: 'cidr', value: cidr, reason })
-    }
+    if (!/^10\.\d+\.\d+\.0\/24$/.test(cidr)) refuse('invalid')
     // An existing network with this CIDR becomes the region; a given description or tags replace its own.
     const there = this.claims.space.inTreeOrder(1).find(network => formatCidr(network) === cidr)
-    if (there?.region) refuse({ code: 'region-exists', id: there.id, cidr })
+    if (there?.region) refuse('region-exists')
     this.checkName(name, xOf(cidr), null)
-    const { timeMs: createdMs, userId: createdBy, actor } = this.now
-    const createdByName = createdBy === null ? null : actor
-    const made = { createdBy, createdByName, createdMs }
-    const region = { name, owner: owner ?? createdByName, status: 'Active', ...made } as const
+    const { timeMs: createdMs, userId, actor } = this.now
+    const made = { createdBy: null, createdByName: null, createdMs }
+    const region = {
+      name,
+      owner: owner ?? (userId === null ? null : actor),
+      status: 'Active',
+      ...made,
+    } as const
     if (there !== undefined) {
       const said = { description: description ?? there.description }
       const tagged = {
@@ -69,7 +69,7 @@ export class ModelRegions {
 
   update({ id, ifRevision, set }: Of<'region.update'>): Result {
     const network = this.parts.hosts.region(id)
-    this.checkRevision(network, ifRevision)
+    checkRevision(ifRevision, network)
     const { description, tags, ...facts } = set
     if (facts.name !== undefined) this.checkName(facts.name, xOf(formatCidr(network)), id)
     const changed = {
@@ -81,29 +81,18 @@ export class ModelRegions {
     return { type: 'network', network: this.replace(network, changed) }
   }
 
-  retire({ id, ifRevision, cascade, reason }: Of<'region.retire'>): Result {
+  retire({ id, ifRevision, cascade }: Of<'region.retire'>): Result {
     const network = this.parts.hosts.region(id)
-    this.checkRevision(network, ifRevision)
+    checkRevision(ifRevision, network)
     const { space } = this.claims
     const hosts = hostsIn(space, network)
     const live = space.claims(id, rangeOf(network)).filter(isLive)
-    const blocks = live.filter(({ kind }) => kind === 'block').length
     const reserved = reservedFirmly(space, network)
-    if (cascade) checkUnused(id, blocks, 0, 0)
-    else checkUnused(id, hosts.length + blocks, reserved.length, space.rangesIn(network).length)
+    const isEmpty = [hosts, reserved, space.rangesIn(network)].every(list => list.length === 0)
+    if (live.some(({ kind }) => kind === 'block') || !(cascade || isEmpty)) refuse('network-in-use')
     if (!cascade) passHolds(this.claims, network)
-    for (const host of hosts) {
-      // The reason, if any, is recorded in each released host's details.
-      const told = { ...(host.details ?? noDetails(null)), releaseReason: reason }
-      const details = reason === null ? host.details : told
-      this.claims.end({ ...host, details }, 'released')
-    }
-    const { timeMs: endedMs, revision } = this.now
-    for (const one of reserved) {
-      const end = { status: 'cancelled', endedMs, cancelReason: reason, revision } as const
-      this.claims.putReservation({ ...one, ...end })
-    }
-    giveWay(this.claims, keptIn(space, network))
+    for (const host of hosts) this.claims.end(host, 'released')
+    giveWay(this.claims, space.reserved(id))
     space.ranges = space.ranges.filter(({ networkId }) => networkId !== id)
     space.networks = withKeptSites(
       this.claims,
@@ -114,27 +103,17 @@ export class ModelRegions {
 
   /** The country's lowest /24 with no network, allocation, reservation, range, gateway or other user's grant in it. */
   private next(codeOrName: string): string {
-    const { code, xFirst, xLast } = this.parts.countries.named(codeOrName)
-    const x = ({ first }: Network) => Number((first >> 16n) & 255n)
-    const isIn = (one: Network) => one.region !== null && xFirst <= x(one) && x(one) <= xLast
+    const { xFirst, xLast } = this.parts.countries.named(codeOrName)
     const { space } = this.claims
     const where = { vrfId: DEFAULT_VRF_ID, family: 4 } as const
-    const passed: bigint[] = []
     for (let at = xFirst * 256; at < (xLast + 1) * 256; at += 1) {
       const cidr = `10.${at >> 8}.${at & 255}.0`
       const first = parseAddress(cidr)?.value ?? 0n
       if (!this.isFree(first) || this.isSetAside(first)) continue
       const addresses = Array.from({ length: 256 }, (_, offset) => first + BigInt(offset))
       if (unusedAmong(space, where, addresses).length === 256) return `${cidr}/24`
-      passed.push(...addresses)
     }
-    const regions = this.claims.space.networks.filter(isIn).length
-    return refuse({
-      code: 'country-exhausted',
-      country: code,
-      regions,
-      ...skippedAmong(space, where, passed),
-    })
+    return refuse('country-exhausted')
   }
 
   /** The tests' grants are too small to cover a whole country, which would be an exception. */
@@ -170,16 +149,7 @@ export class ModelRegions {
     const namesakes = this.claims.space.networks
       .filter(one => one.region?.name === name && one.id !== own)
       .filter(one => countries.ofX(xOf(formatCidr(one))) === country)
-      .sort((a, b) => (a.first < b.first ? -1 : 1))
-    const [taken] = namesakes
-    if (taken === undefined) return
-    const { id } = taken
-    refuse({ code: 'region-name-taken', name, country: country?.code ?? null, id })
-  }
-
-  private checkRevision({ revision: actual }: Network, expected: number | null): void {
-    if (expected === null || expected === actual) return
-    refuse({ code: 'revision-mismatch', expected, actual })
+    if (namesakes.length > 0) refuse('region-name-taken')
   }
 
   private replace(before: Network, set: Network): Network {

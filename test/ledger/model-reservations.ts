@@ -6,7 +6,6 @@ import {
   type Cidr,
   type Command,
   formatAddress,
-  formatCidr,
   isSingleAddress,
   type Network,
   networkRange,
@@ -15,23 +14,13 @@ import {
   type Reservation,
   type ReservationChanges,
   type Result,
-  reservationText,
 } from '../../src/ledger/index.js'
 import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
 import { fieldsAfter } from './model-details.js'
 import { edited } from './model-edits.js'
-import {
-  claimHolder,
-  gatewayHolder,
-  isHolder,
-  reserver,
-  takenAt,
-  takenByReservation,
-  textOf,
-} from './model-holders.js'
 import { giveWay, isKept, isNobodys, keptIn, reservedFirmly } from './model-kept.js'
-import { type Now, refuse } from './model-refused.js'
+import { checkRevision, isHolder, type Now, refuse } from './model-refused.js'
 import { contains, isFree, rangeOf, touches } from './model-space.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
@@ -70,7 +59,7 @@ export class ModelReservations {
     if (address === null) throw new Error('the test makes no wrong addresses')
     const { family, value: first } = address
     const network = this.networkOf(family, first)
-    if (network === undefined) return refuse({ code: 'address-in-no-network', ip })
+    if (network === undefined) return refuse('address-in-no-network')
     this.checkAddress(network, ip)
     return this.reserve({ family, first, prefixLength: addressBits(family) }, network, facts)
   }
@@ -88,8 +77,7 @@ export class ModelReservations {
       note('a taken address not kept')
       return { type: 'none' }
     }
-    const uid = `00000000-0000-4000-8000-${this.now.revision.toString(16).padStart(12, '0')}`
-    const made = this.reserve(cidr, network, { uid, reason: facts.reason, expiresMs: null })
+    const made = this.reserve(cidr, network, { uid: '', reason: facts.reason, expiresMs: null })
     const kept = {
       ...made,
       holder,
@@ -109,19 +97,19 @@ export class ModelReservations {
     return this.reserve(cidr, network, { uid, reason, expiresMs, details })
   }
 
-  cancel({ id, ifRevision, reason: cancelReason }: Of<'reservation.cancel'>): Reservation {
+  cancel({ id, ifRevision }: Of<'reservation.cancel'>): Reservation {
     const found = this.findActive(id)
     if (!isNobodys(found)) this.checkMine(found)
-    this.checkRevision(found, ifRevision)
+    checkRevision(ifRevision, found)
     const { timeMs: endedMs, revision } = this.now
-    const end = { status: 'cancelled', endedMs, cancelReason, revision } as const
+    const end = { status: 'cancelled', endedMs, revision } as const
     return this.claims.putReservation({ ...found, ...end })
   }
 
   update({ id, ifRevision, set }: Of<'reservation.update'>): Reservation {
     const found = this.findActive(id)
     this.checkMine(found)
-    this.checkRevision(found, ifRevision)
+    checkRevision(ifRevision, found)
     const { reason = found.reason, expiresMs = found.expiresMs, ...details } = set
     const after = { ...found, reason, expiresMs, details: changed(found.details, details) }
     return this.claims.putReservation(edited(this.now, found, after))
@@ -130,7 +118,7 @@ export class ModelReservations {
   private findActive(id: number): Reservation {
     const found = this.find(id)
     const { status } = found
-    if (status !== 'active') return refuse({ code: 'reservation-ended', id, status })
+    if (status !== 'active') return refuse('reservation-ended')
     return found
   }
 
@@ -138,25 +126,20 @@ export class ModelReservations {
   dismiss({ id, ifRevision }: Of<'reservation.dismiss'>): Reservation {
     const found = this.find(id)
     this.checkMine(found)
-    if (found.status === 'active') return refuse({ code: 'reservation-active', id })
-    this.checkRevision(found, ifRevision)
+    if (found.status === 'active') return refuse('reservation-active')
+    checkRevision(ifRevision, found)
     if (found.isHidden || found.status === 'cancelled') return found
     return this.claims.putReservation({ ...found, isHidden: true, revision: this.now.revision })
   }
 
   find(id: number): Reservation {
     const found = this.claims.space.reservations.find(one => one.id === id)
-    return found ?? refuse({ code: 'reservation-not-found', id })
-  }
-
-  checkRevision({ revision: actual }: Reservation, ifRevision: number | null): void {
-    if (ifRevision === null || ifRevision === actual) return
-    refuse({ code: 'revision-mismatch', expected: ifRevision, actual })
+    return found ?? refuse('reservation-not-found')
   }
 
   private checkMine(found: Reservation): void {
     if (isHolder(this.now, found) || this.now.isAdmin) return
-    refuse({ code: 'reservation-not-yours', id: found.id, holder: found.holder })
+    refuse('reservation-not-yours')
   }
 
   /** The most specific network around the address, in VRF 1 (999 exceeds every prefix length). */
@@ -174,7 +157,7 @@ export class ModelReservations {
       (reservation !== null && this.isMyRange(reservation))
     )
       return
-    refuse(takenAt(this.now, network, cell, ip))
+    refuse('address-taken')
   }
 
   /** Refuses an address that is taken. Returns the network it is in, if any. */
@@ -186,26 +169,22 @@ export class ModelReservations {
     const one = { first, last: first }
     const outside = this.claims.space.outside(1, family)
     const [claim] = outside === undefined ? [] : this.claims.space.claims(outside.id, one)
-    if (claim !== undefined) refuse({ code: 'address-taken', ip, holder: claimHolder(claim) })
+    if (claim !== undefined) refuse('address-taken')
     const taker = this.claims.space
       .waiting(1, family)
       .findLast(other => contains(networkRange(other), one))
     if (taker === undefined || this.isMyRange(taker)) return undefined
-    return refuse(takenByReservation(taker, ip))
+    return refuse('address-taken')
   }
 
   /** Refuses a CIDR that contains a network or anything taken. Returns the network it is in, if any. */
   private placeRange(cidr: Cidr): Network | undefined {
     const { space } = this.claims
     const range = networkRange(cidr)
-    const text = formatCidr(cidr)
     const inside = space
       .inTreeOrder(1)
       .find(network => network.family === cidr.family && contains(range, rangeOf(network)))
-    if (inside !== undefined) {
-      const network = formatCidr(inside)
-      refuse({ code: 'network-in-the-way', cidr: text, networkId: inside.id, network })
-    }
+    if (inside !== undefined) refuse('network-in-the-way')
     const network = space.around(1, cidr.family, range, cidr.prefixLength)[0]
     const home = network ?? space.outside(1, cidr.family)
     if (home !== undefined) this.checkFree(home, cidr)
@@ -215,24 +194,15 @@ export class ModelReservations {
       .filter(one => touches(range, networkRange(one)))
       .find(one => !isSingleAddress(one) || !isHolder(this.now, one))
     if (other === undefined) return network
-    const taken = reservationText(other)
-    return refuse({ code: 'range-taken', cidr: text, taken, holder: reserver(other) })
+    return refuse('range-taken')
   }
 
   /** Refuses a CIDR that overlaps an allocation (live or on hold) or the gateway. */
   private checkFree(network: Network, cidr: Cidr): void {
     const { space } = this.claims
     const range = networkRange(cidr)
-    const text = formatCidr(cidr)
-    const [claim] = space.claims(network.id, range)
-    if (claim !== undefined) {
-      const taken = textOf(claim)
-      refuse({ code: 'range-taken', cidr: text, taken, holder: claimHolder(claim) })
-    }
-    const gateway = space.cells(network, range).find(cell => cell.gateway)?.address
-    if (gateway === undefined) return
-    const taken = formatAddress(network.family, gateway)
-    refuse({ code: 'range-taken', cidr: text, taken, holder: gatewayHolder(network) })
+    const hasGateway = space.cells(network, range).some(cell => cell.gateway)
+    if (hasGateway || space.claims(network.id, range).length > 0) refuse('range-taken')
   }
 
   private isMyRange(reservation: Reservation): boolean {

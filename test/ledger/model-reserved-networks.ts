@@ -10,7 +10,7 @@ import {
 } from '../../src/ledger/index.js'
 import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
-import { isHolder } from './model-holders.js'
+import { isHolder } from './model-refused.js'
 import { contains } from './model-space.js'
 
 /** The caller's reservation that contains the CIDR, if any. */
@@ -37,8 +37,7 @@ export function takeOver(model: ModelClaims, reservation: Reservation, network: 
   note(rest.length === 0 ? 'a network took a reservation' : 'a network took part of a reservation')
   for (const { first, prefixLength } of rest) {
     const id = model.nextReservationId()
-    const uid = `00000000-0001-4000-8000-${id.toString(16).padStart(12, '0')}`
-    const made = { id, uid, first, prefixLength, createdMs: timeMs, revision }
+    const made = { id, first, prefixLength, createdMs: timeMs, revision }
     model.space.reservations.push({ ...reservation, ...made })
   }
 }

@@ -7,30 +7,24 @@ import {
   type Cidr,
   type Command,
   formatAddress,
-  formatCidr,
   type Network,
   networkRange,
   networkSize,
   parseCidr,
   type Range,
-  type Refusal,
   type Reservation,
   type Result,
-  reservationText,
   usableRange,
 } from '../../src/ledger/index.js'
 import { type Adopted, adopt, adoptedAt, fitsIn } from './model-adoption.js'
 import { note } from './model-cases.js'
-import { checkUnused, type ModelClaims } from './model-claims.js'
-import type { ModelGrants } from './model-grants.js'
-import { claimHolder, gatewayHolder, rangeInTheWay, reserver, textOf } from './model-holders.js'
+import type { ModelClaims } from './model-claims.js'
 import { passHolds } from './model-holds.js'
 import { giveWay, isKept, keepFormerGateway, keptIn, passOn, reservedFirmly } from './model-kept.js'
 import { checkContentLabels, withKeptSites, withMergedValues } from './model-labels.js'
 import { checkNamesApart } from './model-names.js'
-import { checkApart, checkBlocksEmpty } from './model-overlaps.js'
 import { checkNothingAdopted, checkPoolSpace, withPoolGrants } from './model-pool-resizing.js'
-import { refuse, unlessRefused } from './model-refused.js'
+import { checkRevision, refuse, unlessRefused } from './model-refused.js'
 import { contains, isHeld, isInside, isLive, rangeOf, single, touches } from './model-space.js'
 
 type Aimed = { readonly id: number; readonly ifRevision: number | null }
@@ -56,17 +50,13 @@ const outerFirst = (networks: readonly Network[]) =>
   [...networks].sort((a, b) => a.prefixLength - b.prefixLength)
 
 export class ModelReshaping {
-  constructor(
-    private readonly claims: ModelClaims,
-    private readonly grants: ModelGrants,
-  ) {}
+  constructor(private readonly claims: ModelClaims) {}
 
   resize(command: Command<'network.resize'>): Result {
     const network = this.find(command)
     const cidr = cidrOf(command.cidr)
-    if (cidr.family !== network.family || !touches(networkRange(cidr), rangeOf(network))) {
-      invalid('cidr', command.cidr, `must contain ${formatCidr(network)}, or lie in it`)
-    }
+    if (cidr.family !== network.family || !touches(networkRange(cidr), rangeOf(network)))
+      refuse('invalid')
     if (cidr.prefixLength === network.prefixLength) return { type: 'network', network }
     const target = { ...network, ...cidr }
     const resize = () => this.replace([network], [target])[0] as Result
@@ -78,14 +68,8 @@ export class ModelReshaping {
   split(command: Command<'network.split'>): Result {
     const network = this.find(command)
     const { prefixLength } = command
-    const bits = addressBits(network.family)
-    if (prefixLength > bits) {
-      invalid('prefixLength', `${prefixLength}`, `must be a whole number from 0 to ${bits}`)
-    }
-    if (prefixLength <= network.prefixLength) {
-      const reason = `must make 2 to 256 parts of a /${network.prefixLength}`
-      invalid('prefix_length', `${prefixLength}`, reason)
-    }
+    if (prefixLength > addressBits(network.family) || prefixLength <= network.prefixLength)
+      refuse('invalid')
     const size = networkSize({ ...network, prefixLength })
     const gateway = gatewayOf(network)
     const parts: Network[] = []
@@ -103,12 +87,10 @@ export class ModelReshaping {
     const sources = [network]
     for (const id of command.others) {
       const other = this.claims.findNetwork(id)
-      if (other.vrfId !== network.vrfId || other.family !== network.family) {
-        invalid('with', formatCidr(other), 'lies in another VRF, or is of another family')
-      }
+      if (other.vrfId !== network.vrfId || other.family !== network.family) refuse('invalid')
       if (!sources.includes(other)) sources.push(other)
     }
-    if (sources.length === 1) invalid('with', '', 'must name another network')
+    if (sources.length === 1) refuse('invalid')
     // The network grows bit by bit until it contains them all.
     let cidr: Cidr = network
     while (!sources.every(source => contains(networkRange(cidr), rangeOf(source)))) {
@@ -129,7 +111,7 @@ export class ModelReshaping {
     const obstacle = space
       .inTreeOrder(vrfId)
       .find(one => one.family === network.family && contains(rangeOf(network), rangeOf(one)))
-    if (obstacle !== undefined) refuse(networkInTheWay(network, obstacle))
+    if (obstacle !== undefined) refuse('network-in-the-way')
     const inside = space.inTreeOrder(network.vrfId).filter(one => isInside(one, network))
     const sources = outerFirst([network, ...inside])
     const targets = sources.map(source => ({ ...source, vrfId }))
@@ -141,14 +123,9 @@ export class ModelReshaping {
     const network = this.claims.findNetwork(id)
     const [parent] = this.around(network, [])
     const live = space.claims(id, rangeOf(network)).filter(isLive)
-    const counts = [
-      live.length,
-      reservedFirmly(space, network).length,
-      space.rangesIn(network).length,
-    ] as const
-    if (toParent && counts.some(count => count > 0)) return this.handOver(network, parent)
-    const isFixed = parent?.pool || network.pool || network.region
-    checkUnused(id, ...counts, isFixed ? undefined : parent)
+    const contents = [live, reservedFirmly(space, network), space.rangesIn(network)]
+    if (contents.some(list => list.length > 0))
+      return toParent ? this.handOver(network, parent) : refuse('network-in-use')
     const kept = keptIn(space, network)
     const heir = toParent && (kept.length > 0 || gatewayOf(network) !== null) ? parent : undefined
     // Kept addresses never block a deletion: if the rest cannot be handed over, they go to the parent alone.
@@ -167,25 +144,20 @@ export class ModelReshaping {
 
   /** A parent without a gateway takes the network's, and none of its other attributes. */
   private handOver(network: Network, parent: Network | undefined): Result {
-    if (parent === undefined)
-      invalid('to_parent', 'true', `needs a network around ${formatCidr(network)}`)
+    if (parent === undefined) refuse('invalid')
     const gateway = gatewayOf(parent) === null ? gatewayOf(network) : null
     const none = { vlanId: null, vlanClaimId: null, location: null, customFields: {} }
     const facet = parent.subnet ?? { ...none, createdBy: null }
     const subnet = gateway === null ? parent.subnet : { ...facet, gateway }
     this.replace([parent, network], [{ ...parent, subnet }], parent)
-    if (gateway !== null) {
-      const ip = formatAddress(parent.family, gateway)
-      this.claims.warnings.push({ code: 'gateway-goes-to-parent', cidr: formatCidr(parent), ip })
-    }
     note('addresses given to the parent')
     return { type: 'none' }
   }
 
   private find({ id, ifRevision }: Aimed): Network {
     const network = this.claims.findNetwork(id)
-    if (ifRevision === null || ifRevision === network.revision) return network
-    return refuse({ code: 'revision-mismatch', expected: ifRevision, actual: network.revision })
+    checkRevision(ifRevision, network)
+    return network
   }
 
   /** @param heir only takes what a deleted network had, so it may be a region @returns one result for each target */
@@ -200,12 +172,11 @@ export class ModelReshaping {
       targets.some(outer => isInside(target, outer)) ? NOTHING : this.adoption(sources, target),
     )
     const contents = this.distribute(sources, targets)
-    targets.forEach((target, at) => {
-      checkBlocksEmpty(target, [adoptions[at], contents[at]] as Content[])
-    })
-    contents.forEach(({ claims }, at) => {
-      checkNamesApart([...claims, ...(adoptions[at] as Adopted).claims].filter(isLive))
-    })
+    for (const [at, content] of contents.entries()) {
+      const parts = [adoptions[at] as Adopted, content]
+      checkNoOverlaps(parts)
+      checkNamesApart(parts.flatMap(({ claims }) => claims).filter(isLive))
+    }
     const staying = space.networks.filter(network => !sources.includes(network))
     const [main] = targets as [Network]
     if (targets.length === 1 && main.vrfId === sources[0]?.vrfId)
@@ -219,21 +190,11 @@ export class ModelReshaping {
       return { ...target, ...made, updatedMs: now.timeMs, revision: now.revision }
     })
     const ungated = losingGateways(sources, targets)
-    for (const former of ungated) {
-      const ip = formatAddress(former.family, gatewayOf(former) ?? 0n)
-      this.claims.warnings.push({ code: 'gateway-merged-away', cidr: formatCidr(former), ip })
-    }
-    if (heir === undefined && targets.every(({ id }) => id !== NEW)) {
-      const left = sources.filter(
-        one => one.vrfId !== main.vrfId || one.prefixLength !== main.prefixLength,
-      )
-      this.claims.warnings.push(...this.grants.warningsOf(left, main))
-    }
     this.noteHeirs(sources, networks)
     space.networks = [...labelled.slice(targets.length), ...networks].sort((a, b) => a.id - b.id)
     const results = networks.map((network, at): Result => {
       adopt(this.claims, network, adoptions[at] as Adopted)
-      adopt(this.claims, network, { ...NOTHING, ...contents[at] }, heir !== undefined, sources)
+      adopt(this.claims, network, { ...NOTHING, ...contents[at] })
       return { type: 'network', network }
     })
     for (const former of ungated) keepFormerGateway(this.claims, former, networks[0] as Network)
@@ -251,14 +212,13 @@ export class ModelReshaping {
     for (const source of sources) {
       if (source.pool === null && (source.region === null || source === heir)) continue
       if (source.region === null && isResize) continue
-      const facet = source.region === null ? 'pool' : 'region'
-      refuse({ code: 'network-fixed', id: source.id, cidr: formatCidr(source), facet })
+      refuse('network-fixed')
     }
     for (const target of targets) {
       const between = sources
         .flatMap(source => this.around(source, sources))
         .find(network => isInside(network, target))
-      if (between !== undefined) refuse(networkInTheWay(target, between))
+      if (between !== undefined) refuse('network-in-the-way')
     }
   }
 
@@ -274,26 +234,17 @@ export class ModelReshaping {
   private adoption(sources: readonly Network[], target: Network): Adopted {
     const { space } = this.claims
     const { vrfId } = target
-    const cidr = formatCidr(target)
     const same = space.at(vrfId, target)
-    if (same !== undefined && !sources.includes(same)) {
-      refuse({ code: 'network-exists', id: same.id, cidr })
-    }
+    if (same !== undefined && !sources.includes(same)) refuse('network-exists')
     const [parent] = this.around(target, sources)
-    if (parent !== undefined && sources.some(source => isInside(parent, source))) {
-      refuse(networkInTheWay(target, parent))
-    }
+    if (parent !== undefined && sources.some(source => isInside(parent, source)))
+      refuse('network-in-the-way')
     const gateway = gatewayOf(target)
     const adopted = adoptedAt(space, { vrfId, cidr: target, parent, gateway, converting: null })
-    if (target.pool !== null) checkNothingAdopted(target, adopted)
+    if (target.pool !== null) checkNothingAdopted(adopted)
     if (vrfId === sources[0]?.vrfId) return adopted
-    for (const claim of adopted.claims) {
-      refuse({ code: 'place-taken', cidr, taken: textOf(claim), holder: claimHolder(claim) })
-    }
-    for (const one of adopted.reservations.filter(one => !isKept(one))) {
-      refuse({ code: 'place-taken', cidr, taken: reservationText(one), holder: reserver(one) })
-    }
-    for (const range of adopted.ranges) refuse(rangeInTheWay(cidr, range))
+    const { claims, reservations, ranges } = adopted
+    if (claims.length > 0 || ranges.length > 0 || !reservations.every(isKept)) refuse('place-taken')
     const displaced = [...adopted.displaced, ...adopted.reservations]
     return { ...adopted, reservations: [], displaced }
   }
@@ -301,7 +252,6 @@ export class ModelReshaping {
   /** Finds a target for everything in the sources: its own network if it fits there, or else the first that fits. */
   private distribute(sources: readonly Network[], targets: readonly Network[]): Content[] {
     const { space } = this.claims
-    const left = { code: 'left-outside', cidr: targets.map(formatCidr).join(', ') } as const
     const contents = targets.map((): Content => ({ claims: [], reservations: [], ranges: [] }))
     const contentFor = (networkId: number | null, fits: (target: Network) => boolean) => {
       const own = targets.findIndex(target => target.id === networkId && fits(target))
@@ -312,13 +262,12 @@ export class ModelReshaping {
         target.pool !== null && claim.kind === 'block' ? rangeOf(target) : usableRange(target)
       const content =
         contentFor(claim.networkId, target => contains(roomIn(target), claim)) ??
-        refuse({ ...left, what: textOf(claim), holder: claimHolder(claim) })
+        refuse('left-outside')
       content.claims.push(claim)
     }
     for (const one of sources.flatMap(source => reservedFirmly(space, source))) {
       const content =
-        contentFor(one.networkId, target => fitsIn(target, one)) ??
-        refuse({ ...left, what: reservationText(one), holder: reserver(one) })
+        contentFor(one.networkId, target => fitsIn(target, one)) ?? refuse('left-outside')
       content.reservations.push(one)
     }
     for (const one of sources.flatMap(source => keptIn(space, source))) {
@@ -327,23 +276,16 @@ export class ModelReshaping {
       if (!isInBlock) content?.reservations.push(one)
     }
     for (const range of sources.flatMap(source => space.rangesIn(source))) {
-      const cutting = targets.find(target => touches(rangeOf(target), range))
       const content =
         contentFor(range.networkId, target => contains(rangeOf(target), range)) ??
-        refuse(rangeInTheWay(cutting ? formatCidr(cutting) : left.cidr, range))
+        refuse('range-in-the-way')
       content.ranges.push(range)
     }
-    targets.forEach((target, at) => {
-      checkApart(target, contents[at] as Content)
-    })
     const ungated = losingGateways(sources, targets).find(
       source =>
         sources.length <= targets.length || gatewayOf(source) === gatewayOf(targets[0] as Network),
     )
-    if (ungated !== undefined) {
-      const what = formatAddress(ungated.family, gatewayOf(ungated) ?? 0n)
-      refuse({ ...left, what, holder: gatewayHolder(ungated) })
-    }
+    if (ungated !== undefined) refuse('left-outside')
     return contents
   }
 
@@ -364,6 +306,17 @@ export class ModelReshaping {
   }
 }
 
+/** What comes together in one network may not overlap, as a block and the contents of a network inside it would. */
+function checkNoOverlaps(parts: readonly Pick<Adopted, 'claims' | 'reservations'>[]): void {
+  const claims = parts.flatMap(part => part.claims)
+  const reserved = parts.flatMap(part => part.reservations).map(networkRange)
+  for (const claim of claims) {
+    if (claims.some(other => other !== claim && touches(other, claim))) refuse('claim-in-the-way')
+    if (claim.kind === 'block' && reserved.some(one => contains(claim, one)))
+      refuse('claim-in-the-way')
+  }
+}
+
 function losingGateways(sources: readonly Network[], targets: readonly Network[]): Network[] {
   return sources.filter(source => {
     const gateway = gatewayOf(source)
@@ -372,15 +325,6 @@ function losingGateways(sources: readonly Network[], targets: readonly Network[]
       target => gatewayOf(target) === gateway && contains(usableRange(target), single(gateway)),
     )
   })
-}
-
-function networkInTheWay(target: Network, network: Network): Refusal {
-  const obstacle = { networkId: network.id, network: formatCidr(network) }
-  return { code: 'network-in-the-way', cidr: formatCidr(target), ...obstacle }
-}
-
-function invalid(field: string, value: string, reason: string): never {
-  return refuse({ code: 'invalid', field, value, reason })
 }
 
 function cidrOf(text: string): Cidr {

@@ -7,14 +7,11 @@ import {
   type Network,
 } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
-import { noDetails } from './model-details.js'
 import type { FormerMacs } from './model-former-macs.js'
-import { aboutRange, takenAt } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { giveWay, isKept, isNobodys, keptIn } from './model-kept.js'
-import { withAuthor } from './model-name-authors.js'
 import { checkNamesApart } from './model-names.js'
-import { refuse } from './model-refused.js'
+import { checkRevision, refuse } from './model-refused.js'
 import {
   contains,
   isFree,
@@ -34,13 +31,10 @@ export function restored(
 ): Allocation {
   const { now, space } = claims
   const { id, ifRevision, ttlMs } = command
-  const found = space.allocation(id) ?? refuse({ code: 'allocation-not-found', id })
-  for (const range of space.ranges.filter(one => one.id === id))
-    refuse({ code: 'run-is-open', ...aboutRange(range) })
+  const found = space.allocation(id) ?? refuse('allocation-not-found')
+  if (space.ranges.some(one => one.id === id)) refuse('run-is-open')
   const network = networkFor(space, found)
-  if (ifRevision !== null && ifRevision !== found.revision) {
-    refuse({ code: 'revision-mismatch', expected: ifRevision, actual: found.revision })
-  }
+  checkRevision(ifRevision, found)
   if (isLive(found)) return found
   formerMacs.check(found)
   const newEnd = ttlMs == null ? null : now.timeMs + ttlMs
@@ -48,9 +42,7 @@ export function restored(
   const isGivenUp = found.details?.dhcp && !isHeld(found)
   const oldEnd = isGivenUp ? Math.min(Number(found.expiresMs), now.timeMs) : found.expiresMs
   const expiresMs = ttlMs === undefined ? oldEnd : newEnd
-  if (expiresMs !== null && expiresMs <= now.timeMs) {
-    refuse({ code: 'lease-over', id, until: new Date(expiresMs).toISOString() })
-  }
+  if (expiresMs !== null && expiresMs <= now.timeMs) refuse('lease-over')
   checkMayAllocate(space, network)
   // A hold ends with its network.
   if (!isHeld(found) || network.id !== found.networkId) {
@@ -66,20 +58,19 @@ export function restored(
       claims.putReservation({ ...reservation, ...end, status: 'converted' })
   // A block in a pool needs a block id. It has none if it has never been in one.
   const isNumbered = found.kind !== 'block' || found.blockId !== null || network.pool === null
-  const { movedTo: _, ...details } = found.details ?? noDetails(null)
   const live: Allocation = {
     ...found,
     networkId: network.id,
     vrfId: network.vrfId,
     blockId: isNumbered ? found.blockId : claims.nextBlockId(),
-    details: found.details && { ...details, releaseReason: null },
+    details: found.details && { ...found.details, releaseReason: null },
     status: 'allocated',
     expiresMs,
     releasedMs: null,
     heldUntilMs: null,
     revision: now.revision,
   }
-  return claims.put(withAuthor(now, live, found, false))
+  return claims.put(live)
 }
 
 /** The smallest network around the allocation; if there is none, the largest around its first address. */
@@ -94,8 +85,7 @@ function networkFor(space: ModelSpace, found: Allocation): Network {
   const fitting = around
     .filter(network => network === own || network.prefixLength !== found.prefixLength)
     .find(network => contains(rangeOf(network), found))
-  const ip = formatAddress(family, first)
-  return fitting ?? around.at(-1) ?? refuse({ code: 'address-in-no-network', ip })
+  return fitting ?? around.at(-1) ?? refuse('address-in-no-network')
 }
 
 /** The VRF of its network, or of an heir of that which has been moved; failing both, the VRF it ended in. */
@@ -118,10 +108,7 @@ function checkPlace(claims: ModelClaims, network: Network, found: Allocation): v
     const isUsable = cell?.usable || network.pool !== null
     if (cell !== undefined && (isFree(cell) || isKept(cell.reservation)) && isUsable) continue
     if ((cell?.gateway || cell?.reservation?.discovered) && found.kind === 'address') continue
-    const ip = formatAddress(network.family, address)
-    // `own` refuses an address that is in a child network or that hosts cannot use.
-    if (cell === undefined || cell.claim === null) claims.own(network, ip)
-    if (cell !== undefined) refuse(takenAt(claims.now, network, cell, ip))
+    refuse('address-taken')
   }
 }
 
@@ -132,7 +119,7 @@ function checkPool(space: ModelSpace, network: Network, found: Allocation): void
   const ended = endedSince(space, own)
   const isNeeded =
     own === network ? found.kind !== 'block' && isLastOfAny(ended, found) : ended.includes(found)
-  if (isNeeded) refuse({ code: 'allocation-rests', id: found.id, pool: own.pool.name })
+  if (isNeeded) refuse('allocation-rests')
 }
 
 /** Whether its release is the last one of any of its addresses. */

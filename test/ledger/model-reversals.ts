@@ -3,13 +3,11 @@
 import {
   type Allocation,
   type Command,
-  formatCidr,
   type Network,
   type Result,
   usableRange,
 } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
-import { textOf } from './model-holders.js'
 import { refuse } from './model-refused.js'
 import { contains, isLive, type ModelSpace, rangeOf, touches } from './model-space.js'
 
@@ -45,7 +43,7 @@ export class ModelReversals {
       .map(one => ({ ...one, revision }))
     const hosts = space.claims(network.id, rangeOf(network)).map(claim => {
       const former = old.allocations.find(({ id }) => id === claim.id)
-      return former ?? { ...claim, networkId: homeOf(claim, network, formers).id }
+      return former ?? { ...claim, networkId: homeOf(claim, formers).id }
     })
     const isElsewhere = ({ networkId }: { readonly networkId: number | null }): boolean =>
       networkId !== network.id
@@ -65,13 +63,11 @@ export class ModelReversals {
   }
 }
 
-function homeOf(claim: Allocation, network: Network, formers: readonly Network[]): Network {
-  const what = textOf(claim)
+function homeOf(claim: Allocation, formers: readonly Network[]): Network {
   const [home] = formers
     .filter(one => touches(rangeOf(one), claim))
     .sort((a, b) => b.prefixLength - a.prefixLength)
-  if (!isLive(claim)) throw new Error(`the model has no place for the hold of ${what}`)
-  if (home === undefined)
-    return refuse({ code: 'filled-since', container: formatCidr(network), what })
-  return contains(usableRange(home), claim) ? home : refuse({ code: 'no-way-back', what })
+  if (!isLive(claim)) throw new Error(`the model has no place for the hold ${claim.id}`)
+  if (home === undefined) return refuse('filled-since')
+  return contains(usableRange(home), claim) ? home : refuse('no-way-back')
 }

@@ -43,10 +43,8 @@ export class ModelSightings {
       this.seen.set(first, { mac, source, timeMs: now.timeMs })
       const isGuest = source === 'snmp' && served.some(range => contains(range, single(first)))
       if (!isFree(cell) || source === 'dhcp' || isGuest) continue
-      const [place, revision] = [reserved.length.toString(16), now.revision.toString(16)]
-      const uid = `${place.padStart(8, '0')}-0000-4000-8000-${revision.padStart(12, '0')}`
       const facts = {
-        uid,
+        uid: '',
         reason: `Seen by ${source}${mac ? ` with ${mac}` : ''}`,
         expiresMs: null,
       }
@@ -59,7 +57,7 @@ export class ModelSightings {
   }
 
   forget(): Result {
-    const rows = this.cancel('Its sighting was forgotten.', () => true) + this.seen.size
+    const rows = this.cancel(() => true) + this.seen.size
     this.seen.clear()
     this.scanTimes = []
     return { type: 'slice', rows, more: false }
@@ -69,14 +67,14 @@ export class ModelSightings {
     const [firstMs, lastMs] = [Math.min(...this.scanTimes), Math.max(...this.scanTimes)]
     const isSilent = ({ first }: Reservation) =>
       lastMs > Math.max(firstMs, this.seen.get(first)?.timeMs ?? 0) + DAY_MS
-    return { type: 'slice', rows: this.cancel('It was silent for a day.', isSilent), more: false }
+    return { type: 'slice', rows: this.cancel(isSilent), more: false }
   }
 
-  private cancel(cancelReason: string, isDue: (one: Reservation) => boolean): number {
+  private cancel(isDue: (one: Reservation) => boolean): number {
     const { timeMs: endedMs, revision } = this.claims.now
     const due = this.claims.space.reserved(1).filter(one => one.discovered && isDue(one))
     for (const one of due)
-      this.claims.putReservation({ ...one, status: 'cancelled', cancelReason, endedMs, revision })
+      this.claims.putReservation({ ...one, status: 'cancelled', endedMs, revision })
     return due.length
   }
 }

@@ -19,7 +19,7 @@ import {
   usableRange,
 } from '../../src/ledger/index.js'
 import { HolderMemory } from './model-holder-memory.js'
-import { unusedAmong } from './model-unused.js'
+import { isInUse } from './model-unused.js'
 
 /** The state of one address of a network, outside the network's children. */
 export type Cell = {
@@ -242,7 +242,7 @@ export class ModelSpace {
 
   /** The lowest free address that nothing uses. */
   nextFree(network: Network, range?: AddressRange): bigint | undefined {
-    return unusedAmong(this, network, this.freeForHosts(network, range))[0]
+    return this.freeForHosts(network, range).find(address => !isInUse(this, network, address))
   }
 
   /** Free addresses that a block may use. In a pool these include the network's first and last address. */

@@ -5,7 +5,6 @@ import { isDeepStrictEqual } from 'node:util'
 import {
   type Command,
   formatAddress,
-  formatCidr,
   isSingleAddress,
   lastAddress,
   type Network,
@@ -18,18 +17,10 @@ import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
 import { fieldsAfter } from './model-details.js'
 import { edited } from './model-edits.js'
-import { takenByReservation } from './model-holders.js'
-import {
-  AS_GATEWAY,
-  giveWay,
-  isKept,
-  keepFormerGateway,
-  keptIn,
-  reservedFirmly,
-} from './model-kept.js'
+import { giveWay, isKept, keepFormerGateway, keptIn, reservedFirmly } from './model-kept.js'
 import { tagsAfterEdit, unnamedLabels } from './model-labels.js'
 import type { ModelNumbers } from './model-numbers.js'
-import { type Now, refuse } from './model-refused.js'
+import { checkRevision, type Now, refuse } from './model-refused.js'
 import { contains, rangeOf, single } from './model-space.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
@@ -51,12 +42,12 @@ export class ModelSubnets {
     const subnet = {
       ...facts,
       gateway: addressOf(facts.gateway),
-      createdBy: this.now.userId,
+      createdBy: null,
       vlanClaimId: null,
     }
     // A network that already exists with this CIDR becomes the subnet.
     const there = space.at(1, cidr)
-    if (there?.subnet) refuse({ code: 'subnet-exists', id: there.id, cidr: formatCidr(there) })
+    if (there?.subnet) refuse('subnet-exists')
     if (there !== undefined) {
       const { allUsable = there.allUsable } = command
       this.checkGateway({ ...there, allUsable }, facts.gateway)
@@ -74,9 +65,7 @@ export class ModelSubnets {
 
   update({ id, ifRevision, set }: Of<'subnet.update'>): Network {
     const network = this.claims.findNetwork(id)
-    if (ifRevision !== null && ifRevision !== network.revision) {
-      refuse({ code: 'revision-mismatch', expected: ifRevision, actual: network.revision })
-    }
+    checkRevision(ifRevision, network)
     const { gateway: given, description, tags, holdHours, customFields: fields, ...others } = set
     const { allUsable = network.allUsable, ...facts } = others
     const gateway =
@@ -101,7 +90,7 @@ export class ModelSubnets {
     // An update that leaves every subnet field empty does not turn a plain network into a subnet.
     const isNothing = isDeepStrictEqual(subnet, {
       ...none,
-      createdBy: subnet.createdBy,
+      createdBy: null,
       vlanClaimId: null,
     })
     return this.replace(network, {
@@ -119,17 +108,8 @@ export class ModelSubnets {
     if (id === undefined)
       return vlanId === undefined || vlanId === old.vlanId ? {} : { vlanClaimId: null }
     if (id === null) return {}
-    const value =
-      this.numbers.vlan(id)?.value ??
-      refuse({
-        code: 'invalid',
-        field: 'vlan',
-        value: `${id}`,
-        reason: 'is no VLAN that is allocated',
-      })
-    const reason = `is not the number of that VLAN, ${value}`
-    if (vlanId != null && vlanId !== value)
-      refuse({ code: 'invalid', field: 'vlan_id', value: `${vlanId}`, reason })
+    const value = this.numbers.vlan(id)?.value ?? refuse('invalid')
+    if (vlanId != null && vlanId !== value) refuse('invalid')
     note('a VLAN named')
     return { vlanId: value }
   }
@@ -146,16 +126,14 @@ export class ModelSubnets {
       )
       const isTaken = claim !== undefined && (claim.kind !== 'block' || before.pool === null)
       if (!isTaken && reservation === undefined && after.subnet?.gateway !== address) continue
-      const ip = formatAddress(before.family, address)
-      const reason = `must stay on while ${ip} of ${formatCidr(before)} is in use`
-      refuse({ code: 'invalid', field: 'all_usable', value: 'false', reason })
+      refuse('invalid')
     }
   }
 
   private replace(before: Network, set: Network): Network {
     this.checkEdges(before, set)
     for (const one of keptIn(this.claims.space, before)) {
-      if (one.first === set.subnet?.gateway) giveWay(this.claims, [one], AS_GATEWAY)
+      if (one.first === set.subnet?.gateway) giveWay(this.claims, [one])
       if (contains(usableRange(set), single(one.first))) continue
       note('a kept address no longer usable')
       giveWay(this.claims, [one])
@@ -170,8 +148,7 @@ export class ModelSubnets {
     if (text === null) return
     // `own` refuses an address that this network cannot hand out; `cell` is the address's state.
     const { cell } = this.claims.own(network, text)
-    if (cell.reservation !== null && !isKept(cell.reservation))
-      refuse(takenByReservation(cell.reservation, text))
+    if (cell.reservation !== null && !isKept(cell.reservation)) refuse('address-taken')
   }
 
   /** Checks the gateway of a network that does not exist yet. */
@@ -180,19 +157,11 @@ export class ModelSubnets {
     const one = { first: value, last: value }
     const range = { first: cidr.first, last: lastAddress(cidr) }
     const family = ip.includes(':') ? 6 : 4
-    if (family !== cidr.family || !contains(range, one)) {
-      refuse({ code: 'address-outside-network', ip, networkId: 0 })
-    }
+    if (family !== cidr.family) refuse('address-outside-network')
     // The most specific network around the address, in VRF 1 (999 exceeds every prefix length).
     const inner = this.claims.space.around(1, family, one, 999)[0]
-    if (inner !== undefined && contains(range, rangeOf(inner))) {
-      refuse({ code: 'address-in-child', ip, childId: inner.id, cidr: formatCidr(inner) })
-    }
-    if (contains(usableRange(cidr), one)) return
-    const end = value === range.first ? 'network' : 'broadcast'
-    const anycast = 'it is the subnet-router anycast address (RFC 4291, 2.6.1)'
-    const reason = family === 6 ? anycast : `it is the ${end} address`
-    refuse({ code: 'address-not-usable', ip, networkId: 0, reason })
+    if (inner !== undefined && contains(range, rangeOf(inner))) refuse('address-in-child')
+    if (!contains(usableRange(cidr), one)) refuse('address-not-usable')
   }
 }
 

@@ -37,9 +37,7 @@ export class ModelTags {
   create({ type: _, items, ...work }: Of<'job.create'>): Result {
     const userId = this.asker()
     const isOpen = (one: TagJob) => one.userId === userId && one.completedMs === null
-    if (this.jobs.filter(isOpen).length >= OPEN_JOBS_MAX) {
-      refuse({ code: 'too-many-personal', noun: 'jobs', max: OPEN_JOBS_MAX })
-    }
+    if (this.jobs.filter(isOpen).length >= OPEN_JOBS_MAX) refuse('too-many-personal')
     const { timeMs: createdMs, revision } = this.now
     const id = this.jobs.length + 1
     const state = { outcomes: [], createdMs, startedMs: null, completedMs: null, revision }
@@ -69,7 +67,7 @@ export class ModelTags {
 
   /** The signed-in user's id; refuses if there is none. */
   private asker(): number {
-    return this.now.userId ?? refuse({ code: 'not-signed-in' })
+    return this.now.userId ?? refuse('not-signed-in')
   }
 
   /** Tags one resource. Returns an error message, or null on success. */

@@ -1,4 +1,4 @@
-// Which free addresses automatic choice skips, and why. Part of the slow reference model: it decides address by address.
+// Which free addresses automatic choice skips. Part of the slow reference model: it decides address by address.
 import {
   type AddressRange,
   DEFAULT_VRF_ID,
@@ -6,31 +6,29 @@ import {
   formatAddress,
   type Network,
   networkRange,
-  type Skipped,
-  type UseReason,
 } from '../../src/ledger/index.js'
 import type { ModelSpace } from './model-space.js'
 
-type Where = Pick<Network, 'vrfId' | 'family'> & Partial<Network>
+type Where = Pick<Network, 'vrfId' | 'family'>
 type Choose = (free: readonly bigint[]) => bigint | null
 
-export function useOf(space: ModelSpace, where: Where, address: bigint): UseReason | null {
-  const { vrfId, family } = where
-  const ip = formatAddress(family, address)
-  const isOfNode = vrfId === DEFAULT_VRF_ID && [...space.wires.values()].flat().includes(ip)
-  if (isOfNode || dhcpOf(where)?.dnsServers.includes(ip)) return 'equipment'
-  if (isReferenced(space, where, address)) return 'referenced'
-  if (isFreed(space, where, address)) return 'freed'
-  return vrfId === DEFAULT_VRF_ID && space.isSeen(address) ? 'seen' : null
+/** Whether equipment has the address, a setting refers to it, the same command has freed it, or a scan has seen it. */
+export function isInUse(space: ModelSpace, where: Where, address: bigint): boolean {
+  if (isReferenced(space, where, address) || isFreed(space, where, address)) return true
+  if (where.vrfId !== DEFAULT_VRF_ID) return false
+  const isAtNode = (ips: readonly string[]) => ips.includes(formatAddress(where.family, address))
+  return space.wires.values().some(isAtNode) || space.isSeen(address)
 }
 
 /** The model has no other references than the DNS servers of scopes. */
 function isReferenced(space: ModelSpace, { vrfId, family }: Where, address: bigint): boolean {
-  const ip = formatAddress(family, address)
-  return space.networks.some(one => one.vrfId === vrfId && dhcpOf(one)?.dnsServers.includes(ip))
+  return space.networks.some(
+    one => one.vrfId === vrfId && dhcpOf(one)?.dnsServers.includes(formatAddress(family, address)),
+  )
 }
 
 function isFreed(space: ModelSpace, { vrfId, family }: Where, address: bigint): boolean {
+  if (space.runningRevision === 0) return false
   const isHere = (one: AddressRange & Where & { readonly revision: number }): boolean =>
     one.revision === space.runningRevision &&
     one.vrfId === vrfId &&
@@ -52,7 +50,7 @@ function isFreed(space: ModelSpace, { vrfId, family }: Where, address: bigint): 
 }
 
 export function unusedAmong(space: ModelSpace, where: Where, free: readonly bigint[]): bigint[] {
-  return free.filter(address => useOf(space, where, address) === null)
+  return free.filter(address => !isInUse(space, where, address))
 }
 
 /** If the usual choice is in use, it chooses again without all referenced addresses, and without each use that it meets. */
@@ -64,7 +62,7 @@ export function chooseUnused(
   choose: Choose,
 ): bigint | null {
   const usedIn = (first: bigint): bigint[] =>
-    free.filter(one => first <= one && one < first + size && useOf(space, where, one) !== null)
+    free.filter(one => first <= one && one < first + size && isInUse(space, where, one))
   const usual = choose(free)
   if (usual === null || usedIn(usual).length === 0) return usual
   for (let rest = free.filter(address => !isReferenced(space, where, address)); ;) {
@@ -73,16 +71,4 @@ export function chooseUnused(
     if (used.length === 0) return first
     rest = rest.filter(address => !used.includes(address))
   }
-}
-
-/** The field of a refusal that counts the used addresses among the free ones. */
-export function skippedAmong(
-  space: ModelSpace,
-  where: Where,
-  free: readonly bigint[],
-): { readonly skipped?: Skipped } {
-  const reasons = free.flatMap(address => useOf(space, where, address) ?? [])
-  const countOf = (reason: UseReason) => String(reasons.filter(one => one === reason).length)
-  const skipped = Object.fromEntries(reasons.map(reason => [reason, countOf(reason)]))
-  return reasons.length === 0 ? {} : { skipped }
 }

@@ -3,7 +3,6 @@
 import {
   type Command,
   type Principal,
-  type Refusal,
   type Result,
   rolePermissions,
   type User,
@@ -11,7 +10,7 @@ import {
 import { edited } from './model-edits.js'
 import { isForMember } from './model-grants.js'
 import { modelNeeds } from './model-permissions.js'
-import { type Now, refuse } from './model-refused.js'
+import { checkRevision, type Now, type Reason, refuse } from './model-refused.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 
@@ -24,20 +23,20 @@ export class ModelUsers {
   constructor(private readonly now: Now) {}
 
   /** @returns the refusal, or null if the caller is allowed. API tokens and logouts are not modelled. */
-  refusal(principal: Principal | null, command: Command): Refusal | null {
+  refusal(principal: Principal | null, command: Command): Reason | null {
     if (principal === null) return null
     if (principal.kind !== 'access') throw new Error('the test makes no permanent tokens')
     const { userId, permission, epoch } = principal
     const user = this.user(userId)
     // An access token carries the user's `epoch` at sign-in. Raising the epoch ends all of the user's sessions.
-    if (!user?.isActive || user.epoch !== epoch) return { code: 'not-signed-in' }
+    if (!user?.isActive || user.epoch !== epoch) return 'not-signed-in'
     if (user.role === 'member' && isForMember(command)) return null
     const role = permission === 'open' ? 'admin' : user.role
     const named = permission === 'open' ? [] : [permission]
     const missing = [...named, ...modelNeeds(command, principal)].find(
       need => need === 'cluster' || !rolePermissions[role].has(need),
     )
-    return missing === undefined ? null : { code: 'not-permitted', permission: missing, userId }
+    return missing === undefined ? null : 'not-permitted'
   }
 
   isAdmin(userId: number | null): boolean {
@@ -56,13 +55,13 @@ export class ModelUsers {
   create({ type: _, ...facts }: Of<'user.create'>): Result {
     const { username } = facts
     const holder = this.users.find(user => user.username === username)
-    if (holder !== undefined) return refuse({ code: 'user-exists', username, id: holder.id })
+    if (holder !== undefined) return refuse('user-exists')
     return this.add(facts)
   }
 
   update({ id, ifRevision, set }: Of<'user.update'>): Result {
-    const old = this.user(id) ?? refuse({ code: 'user-not-found', id })
-    this.checkRevision(ifRevision, old)
+    const old = this.user(id) ?? refuse('user-not-found')
+    checkRevision(ifRevision, old)
     // Whether this change ends the user's sessions.
     const ends = set.passwordHash !== undefined || (old.isActive && set.isActive === false)
     const unlocks = set.passwordHash !== undefined || set.isActive === true
@@ -79,8 +78,8 @@ export class ModelUsers {
   }
 
   delete({ id, ifRevision }: Of<'user.delete'>): Result {
-    const old = this.user(id) ?? refuse({ code: 'user-not-found', id })
-    this.checkRevision(ifRevision, old)
+    const old = this.user(id) ?? refuse('user-not-found')
+    checkRevision(ifRevision, old)
     this.checkLastAdmin(old)
     this.users = this.users.filter(each => each.id !== id)
     return { type: 'none' }
@@ -103,14 +102,9 @@ export class ModelUsers {
     return { type: 'user', user }
   }
 
-  private checkRevision(expected: number | null, { revision: actual }: User): void {
-    if (expected === null || expected === actual) return
-    refuse({ code: 'revision-mismatch', expected, actual })
-  }
-
   private checkLastAdmin(user: User): void {
     const others = this.users.filter(each => each.id !== user.id && isActiveAdmin(each))
-    if (isActiveAdmin(user) && others.length === 0) refuse({ code: 'last-admin', id: user.id })
+    if (isActiveAdmin(user) && others.length === 0) refuse('last-admin')
   }
 }
 

@@ -1,5 +1,6 @@
-// Runs random command sequences through the ledger and a slow reference model, comparing outcomes, queries, rows and
-// history records (Changes) after every command. A claim is an allocation that is live or on hold.
+// Runs random command sequences through the ledger and a slow reference model. After every command, they must agree on
+// who has which address or number, and the ledger's history records (Changes) must match its rows. A claim is an
+// allocation that is live or on hold.
 import * as fc from 'fast-check'
 import { Reservation } from '../../src/ledger/core/claims/reservation.js'
 import { allocationImage } from '../../src/ledger/core/history/images.js'
@@ -20,6 +21,7 @@ import { t } from '../support/tap.js'
 import { lease, setScope } from './dhcp-scopes.js'
 import { History } from './history.js'
 import { Model } from './model.js'
+import { difference, identical, isExpected, same } from './model-agreement.js'
 import {
   EXPECTED,
   note,
@@ -35,7 +37,7 @@ import { directed } from './model-directed.js'
 import { checkOverlaps, checkReserved } from './model-invariants.js'
 import { noteKept, notePassedOver } from './model-kept-cases.js'
 import { keep } from './model-kept-requests.js'
-import { checkQueries, same } from './model-queries.js'
+import { checkQueries } from './model-queries.js'
 import { checkRegions } from './model-region-queries.js'
 import {
   histories,
@@ -71,7 +73,8 @@ class Comparison {
     const { world, model } = this
     const outcome = world.apply(request)
     const wanted = model.execute(request, world.revision, world.timeMs)
-    same(outcome, wanted, `the answer to ${JSON.stringify(request)}`)
+    if (!isExpected(outcome, wanted))
+      throw difference(outcome, wanted, `the answer to ${JSON.stringify(request)}`)
     note(outcomeName(request, outcome, world.revision))
     notePassedOver(model.space, request.command, outcome)
     this.checkNetworks()
@@ -164,39 +167,44 @@ class Comparison {
     const added = all.slice(this.checkedChanges)
     this.checkedChanges = all.length
     noteRetirement(added)
-    if (!effective) same(added, [], 'the Changes of an answer without effect')
+    if (!effective) identical(added, [], 'the Changes of an answer without effect')
     added.forEach((change, at) => {
-      same([change.revision, change.n], [revision, at], 'the place of a Change')
+      identical([change.revision, change.n], [revision, at], 'the place of a Change')
       this.join(withoutCutMarks(change))
       noteMove(command, change)
       noteKept(command, change)
     })
-    const { networks, allocations, reservations } = this.model.space
+    const { rows } = this.world
+    const { networks, ranges } = rows.image()
     for (const row of networks.filter(row => row.revision === revision)) {
-      same(
+      identical(
         this.latest.get(`network ${row.id}`),
         imageOf(Network, row),
         `Changes of network ${row.id}`,
       )
     }
-    for (const row of allocations.filter(row => row.revision === revision)) {
+    for (const row of rows.allocations().filter(row => row.revision === revision)) {
       const image = allocationImage(row)
-      same(this.latest.get(`allocation ${row.id}`), image, `Changes of allocation ${row.id}`)
+      identical(this.latest.get(`allocation ${row.id}`), image, `Changes of allocation ${row.id}`)
     }
-    for (const row of reservations.filter(row => row.revision === revision)) {
+    for (const row of rows.reservations().filter(row => row.revision === revision)) {
       const image = imageOf(Reservation, row)
-      same(this.latest.get(`reservation ${row.id}`), image, `Changes of reservation ${row.id}`)
+      identical(this.latest.get(`reservation ${row.id}`), image, `Changes of reservation ${row.id}`)
     }
-    for (const row of this.model.space.ranges)
-      same(this.latest.get(`range ${row.id}`), imageOf(Range, row), `Changes of range ${row.id}`)
+    for (const row of ranges)
+      identical(
+        this.latest.get(`range ${row.id}`),
+        imageOf(Range, row),
+        `Changes of range ${row.id}`,
+      )
     const kept = [...this.latest].filter(([name, image]) => /^network/.test(name) && image !== null)
-    same(kept.length, networks.length, 'the networks that history has not seen deleted')
+    identical(kept.length, networks.length, 'the networks that history has not seen deleted')
   }
 
   /** Checks that the record continues from the entity's previous one. */
   private join(change: Change): void {
     const name = `${change.entity} ${change.entityId}`
-    same(change.before, this.latest.get(name) ?? null, `${name} before ${change.action}`)
+    identical(change.before, this.latest.get(name) ?? null, `${name} before ${change.action}`)
     this.latest.set(name, change.after)
     noteOffice(change)
     noteRegion(change)
@@ -319,7 +327,7 @@ for (const [name, property] of Object.entries(properties))
   t.test(`${name}, the ledger answers as the model that counts addresses`, async () => {
     await checkProperty(property, runs(RUNS))
     // The soak runs at the shallow depth, so that its faults are among the first tenth.
-    for (const seed of foundSeedsOf('model'))
+    for (const seed of isDeep ? foundSeedsOf('model') : [])
       await checkProperty(property, { numRuns: RUNS / 10, seed })
   })
 

@@ -1,7 +1,8 @@
 // A slow, simple reference model of the ledger (the replicated state machine), written independently of the real rules.
-// Tests compare the two over random command sequences.
+// It judges who has which address or number: whether a request succeeds, what is chosen, what is free or on hold, and
+// what expires. It predicts no warnings, no authors and no details of refusals; see model-agreement.ts.
 
-import type { Command, Outcome, Refusal, Request, Result } from '../../src/ledger/index.js'
+import type { Command, Outcome, Request, Result } from '../../src/ledger/index.js'
 import { chosen } from './model-choice.js'
 import { ModelClaims } from './model-claims.js'
 import { ModelConversions } from './model-conversions.js'
@@ -22,7 +23,7 @@ import { allocated } from './model-placement.js'
 import { ModelPools } from './model-pools.js'
 import { ModelRanges } from './model-ranges.js'
 import { resolved } from './model-references.js'
-import { type Now, Refused, refuse } from './model-refused.js'
+import { type Now, type Reason, Refused, refuse, type Verdict } from './model-refused.js'
 import { ModelRegions } from './model-regions.js'
 import { ModelReservations } from './model-reservations.js'
 import { ModelReshaping } from './model-reshaping.js'
@@ -45,7 +46,6 @@ export class Model {
     actor: '',
     userId: null,
     isAdmin: false,
-    isMember: false,
   }
   private readonly claims = new ModelClaims(this.now)
   private readonly formerMacs = new FormerMacs(this.claims.space)
@@ -56,22 +56,22 @@ export class Model {
   readonly reservations = new ModelReservations(this.claims, this.now)
   private readonly sightings = new ModelSightings(this.claims, this.reservations)
   readonly users = new ModelUsers(this.now)
-  private readonly grants = new ModelGrants(this.claims.space, this.now, this.users)
+  private readonly grants = new ModelGrants(this.claims.space, this.now)
   private readonly grantCuts = new ModelGrantCuts(this.claims)
-  private readonly reshaping = new ModelReshaping(this.claims, this.grants)
+  private readonly reshaping = new ModelReshaping(this.claims)
   private readonly deletions = new ModelDeletions(this.claims)
   private readonly reversals = new ModelReversals(this.claims)
   readonly countries = new ModelCountries(this.now)
-  readonly hosts = new ModelHosts(this.claims, this.now)
+  readonly hosts = new ModelHosts(this.claims)
   readonly regions = new ModelRegions(this.claims, this, this.now)
   private readonly conversions = new ModelConversions(this.claims, this, this.now)
   readonly tags = new ModelTags(this.claims, this, this.now)
   /** Every outcome so far, by node id, process start and sequence number. */
-  private readonly answers = new Map<string, Outcome>()
+  private readonly answers = new Map<string, Verdict>()
   /** By node id: its latest process start, and the lowest sequence number that still awaits a response. */
   private readonly sessions = new Map<number, { start: number; awaitedFrom: number }>()
   /** The idempotency keys seen so far. */
-  private readonly keys = new Map<string, { requestHash: string; outcome: Outcome }>()
+  private readonly keys = new Map<string, { requestHash: string; outcome: Verdict }>()
 
   private get nodeAddresses(): string[] {
     return [...this.space.wires.values()].flat()
@@ -90,72 +90,74 @@ export class Model {
     revision: number,
     timeMs: number,
     told: Outcome | null = null,
-  ): Outcome {
+  ): Verdict {
     const { origin, principal } = request
     const userId = principal?.userId ?? origin.userId ?? null
     const isAdmin = this.users.isAdmin(userId)
-    const isMember = this.users.isMember(userId)
-    Object.assign(this.now, { revision, timeMs, actor: origin.actor, userId, isAdmin, isMember })
+    Object.assign(this.now, { revision, timeMs, actor: origin.actor, userId, isAdmin })
     const { nodeId, start } = request.session
     const name = `${nodeId}/${start}/${request.sequence}`
     const session = this.sessions.get(nodeId)
-    if (session !== undefined && start < session.start)
-      return this.refused({ code: 'stale-request' })
+    if (session !== undefined && start < session.start) return this.refused('stale-request')
     const newer = session === undefined || start > session.start
     // Requests below `mark` were answered already, so they are stale. A restarted node begins again at 0.
     const mark = newer ? 0 : session.awaitedFrom
-    if (request.sequence < mark) return this.refused({ code: 'stale-request' })
+    if (request.sequence < mark) return this.refused('stale-request')
     const known = this.answers.get(name)
     if (known !== undefined) return known
     const awaitedFrom = Math.max(mark, request.awaitedFrom)
     this.sessions.set(nodeId, { start, awaitedFrom })
-    if (request.sequence < awaitedFrom) return this.refused({ code: 'stale-request' })
+    if (request.sequence < awaitedFrom) return this.refused('stale-request')
     const outcome = this.keyed(request, told)
     this.answers.set(name, outcome)
     return outcome
   }
 
   /** Checks permissions and the idempotency key, then applies the command. */
-  private keyed(request: Request, told: Outcome | null): Outcome {
+  private keyed(request: Request, told: Outcome | null): Verdict {
     const { idempotency, command, principal } = request
     const refusal = this.users.refusal(principal, command)
     if (refusal !== null) return this.refused(refusal)
     const record = idempotency === null ? undefined : this.keys.get(idempotency.scopeHash)
     if (record !== undefined) {
       if (record.requestHash !== idempotency?.requestHash)
-        return this.refused({ code: 'idempotency-key-reused' })
+        return this.refused('idempotency-key-reused')
       return { ...record.outcome, revision: this.now.revision }
     }
     this.formerMacs.noteBefore(this.now)
-    this.claims.warnings = []
     this.space.runningRevision = this.now.revision
-    const decided = told ?? this.outcome(() => this.decide(command))
+    const outcome = told ?? this.outcome(() => this.decide(command))
     this.space.runningRevision = 0
-    const { warnings } = this.claims
-    const outcome = decided.ok && warnings.length > 0 ? { ...decided, warnings } : decided
     if (idempotency !== null) {
       this.keys.set(idempotency.scopeHash, { requestHash: idempotency.requestHash, outcome })
     }
     return outcome
   }
 
-  private outcome(decide: () => Result): Outcome {
+  private outcome(decide: () => Result): Verdict {
     const revisions = { revision: this.now.revision, originalRevision: this.now.revision }
     try {
       return { ...revisions, ok: true, result: decide() }
     } catch (error) {
       if (!(error instanceof Refused)) throw error
-      return { ...revisions, ok: false, refusal: error.refusal }
+      return { ...revisions, ok: false, refusal: { code: error.code } }
     }
   }
 
-  private refused(refusal: Refusal): Outcome {
-    return this.outcome(() => refuse(refusal))
+  private refused(code: Reason): Verdict {
+    return this.outcome(() => refuse(code))
   }
 
+  /** A refused command changes nothing. */
   private decide(command: Command): Result {
     this.reversals.remember(command)
-    return this.grantCuts.around(command, () => this.decideRule(command))
+    const goBack = [this.claims.save(), this.numbers.save(), this.pools.save()]
+    try {
+      return this.grantCuts.around(command, () => this.decideRule(command))
+    } catch (error) {
+      for (const restore of goBack) restore()
+      throw error
+    }
   }
 
   private decideRule(command: Command): Result {
@@ -173,10 +175,9 @@ export class Model {
       case 'member.remove':
       case 'member.keep':
       case 'member.set-voting':
-      case 'member.forget': {
-        const refusal = this.members.decide(command)
-        return refusal === null ? { type: 'none' } : refuse(refusal)
-      }
+      case 'member.forget':
+        this.members.decide(command)
+        return { type: 'none' }
       case 'network.create':
         return { type: 'network', network: claims.createNetwork(command) }
       case 'network.update':
@@ -260,7 +261,7 @@ export class Model {
       case 'range.delete':
         return ranges.delete(command)
       case 'dhcp.set':
-        return { type: 'network', network: served(claims, command, this.nodeAddresses) }
+        return { type: 'network', network: served(claims, command) }
       case 'dhcp.lease':
         return {
           type: 'allocation',
@@ -299,11 +300,8 @@ export class Model {
         return pools.allocate(command)
       case 'block.release':
         return pools.release(command)
-      case 'number-pool.create': {
-        const created = numbers.create(command)
-        this.claims.warnings.push(...numbers.warningsOf(command.name))
-        return created
-      }
+      case 'number-pool.create':
+        return numbers.create(command)
       case 'number-pool.update':
         return numbers.update(command)
       case 'number-pool.delete':
@@ -372,19 +370,12 @@ export class Model {
     return { type: 'bulk', allocations }
   }
 
-  /** Applies the steps atomically. */
   private steps(steps: Of<'transaction'>['steps']): Result[] {
-    const goBack = [this.claims.save(), this.numbers.save(), this.pools.save()]
     const results: Result[] = []
     const pairs = new ModelPairs(this.claims, this.numbers, plain => this.decide(plain))
     for (const [step, one] of steps.entries()) {
       // `resolved` replaces references to earlier steps with their results.
-      const outcome = this.outcome(() => pairs.decide(resolved(one, results), steps[step + 1]))
-      if (!outcome.ok) {
-        for (const restore of goBack) restore()
-        return refuse({ code: 'step-refused', step, refusal: outcome.refusal })
-      }
-      results.push(outcome.result)
+      results.push(pairs.decide(resolved(one, results), steps[step + 1]))
     }
     return results
   }

@@ -16,6 +16,8 @@ import type { ApplyEntry } from '../../../src/raft/index.js'
 import { decodeRequest } from '../../../src/store/codec/request-codec.js'
 import type { Reads } from '../../../src/store/index.js'
 import { Model } from '../../ledger/model.js'
+import { agrees, isExpected } from '../../ledger/model-agreement.js'
+import type { Verdict } from '../../ledger/model-refused.js'
 import type { ModelSpace } from '../../ledger/model-space.js'
 import { check } from '../../raft/core/invariants.js'
 import { checkConversions, modelUsageLines, nodeUsageLines } from './space-watch.js'
@@ -151,7 +153,7 @@ export class LedgerWatch {
       )
   }
 
-  /** Compares an up-to-date node with the model, field by field. @throws on any difference */
+  /** Compares an up-to-date node with the model. @throws on any difference */
   checkMatchesModel(nodeId: number, reads: Reads): void {
     if (!this.hasModel) return
     const { networks, allocations, reservations } = this.space
@@ -168,7 +170,7 @@ export class LedgerWatch {
     const expected = { networks, allocations, reservations, users: this.users, countries, jobs }
     for (const [what, rows] of Object.entries(expected))
       check(
-        isDeepStrictEqual(actual[what as keyof typeof actual], rows),
+        agrees(actual[what as keyof typeof actual], rows),
         `the ${what} of node ${nodeId} are not those of the model`,
       )
     checkConversions(reservations, actual.allocations)
@@ -205,7 +207,7 @@ export class LedgerWatch {
       const unmodelledOutcome = notModelled.has(request.command.type) ? outcome : null
       const expected = this.#model.execute(request, entry.index, entry.timeMs, unmodelledOutcome)
       check(
-        isDeepStrictEqual(expected, outcome),
+        outcome !== null && isExpected(outcome, expected),
         `entry ${entry.index} was decided ${outcomeText(outcome)}, not ${outcomeText(expected)}`,
       )
     }
@@ -223,7 +225,7 @@ function claimsText(claims: readonly Allocation[]): string {
     .join(' ')
 }
 
-function outcomeText(outcome: Outcome | null | undefined): string {
+function outcomeText(outcome: Verdict | null | undefined): string {
   if (outcome === undefined || outcome === null) return 'nothing'
   const { revision, originalRevision } = outcome
   const what = outcome.ok ? resultText(outcome.result) : outcome.refusal.code
