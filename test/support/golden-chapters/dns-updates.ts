@@ -6,7 +6,7 @@ import type { GoldenScript } from '../golden-script.js'
 
 const ZONE = 'updated.example'
 
-export function dnsUpdates(script: GoldenScript, version = 18): void {
+export function dnsUpdates(script: GoldenScript): void {
   const networkId = script.runAndGetId(network('198.19.7.0/24'))
   script.run(zone(ZONE, { networks: ['198.19.7.0/24'] }))
   script.run(allocate(networkId, { count: 1 }, { hostname: 'pc-1' }))
@@ -58,12 +58,9 @@ export function dnsUpdates(script: GoldenScript, version = 18): void {
     ]),
   )
   const deleteHostRecord = update([change('delete-set', 'pc-1', 'A')])
-  if (version < 19) script.expectRefusal('dns-update-refused', deleteHostRecord)
-  else {
-    script.run(deleteHostRecord)
-    script.run(update([change('add', 'a-*.apps', 'TXT', '"owner"')]))
-    script.expectRefusal('invalid', update([change('add', 'a-*.apps', 'A', '192.0.2.1')]))
-  }
+  script.run(deleteHostRecord)
+  script.run(update([change('add', 'a-*.apps', 'TXT', '"owner"')]))
+  script.expectRefusal('invalid', update([change('add', 'a-*.apps', 'A', '192.0.2.1')]))
   script.expectRefusal('dns-update-refused', update([change('add', 'www', 'A', '192.0.2.1')]))
   script.run({ type: 'secret.seal', what: 'tsig', id: `key ${keyId}`, sealed: 'sealed.1.c.d' })
   script.run({ ...create, name: 'kept' })

@@ -4,10 +4,10 @@ import { grant } from '../../ledger/granted.js'
 import { allocate, network } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
 
-export function hiddenParents(script: GoldenScript, version: 18 | 19): void {
-  const site = `above-${version}`
-  const subnet = `100.99.${version}.128/25`
-  script.run(network(`100.99.${version}.0/24`, { tags: [`site=${site}`, 'role=campus'] }))
+export function hiddenParents(script: GoldenScript): void {
+  const site = 'above-19'
+  const subnet = '100.99.19.128/25'
+  script.run(network('100.99.19.0/24', { tags: [`site=${site}`, 'role=campus'] }))
   script.run(network(subnet))
   const account = { type: 'service-account.create', username: site, role: 'member' } as const
   const userId = script.runAndGetId(account)
@@ -18,6 +18,5 @@ export function hiddenParents(script: GoldenScript, version: 18 | 19): void {
     among: { ids: [], filter: { ...ANY_NETWORK, site, role } },
   })
   script.expectRefusal('no-network-matches', bySite('campus'), member)
-  if (version === 18) script.expectRefusal('no-network-matches', bySite(null), member)
-  else script.run(bySite(null), member)
+  script.run(bySite(null), member)
 }

@@ -6,7 +6,7 @@ import type { GoldenScript } from '../golden-script.js'
 
 const YEAR = 365 * 86_400
 
-export function hostSettings(script: GoldenScript, version = 20): void {
+export function hostSettings(script: GoldenScript): void {
   const networkId = script.runAndGetId(network('100.92.91.0/24'))
   const ip = '100.92.91.10'
   const rangeId = script.runAndGetId(range(networkId, ip, '100.92.91.19'))
@@ -21,11 +21,9 @@ export function hostSettings(script: GoldenScript, version = 20): void {
   script.expectRefusal('address-taken', lease(3, ip, { networkId }))
   script.run(restore(id))
   const move = moveHost(id, { networkId: script.runAndGetId(network('100.92.92.0/24')) })
-  if (version >= 21) {
-    script.expectRefusal('invalid', move)
-    const dhcpSettings = JSON.stringify({ ...settings, router: '100.92.92.11' })
-    script.run(setHost(id, { dhcpSettings }))
-  }
+  script.expectRefusal('invalid', move)
+  const dhcpSettings = JSON.stringify({ ...settings, router: '100.92.92.11' })
+  script.run(setHost(id, { dhcpSettings }))
   script.run(move)
   script.run(lease(1, ip, { networkId }))
 }

@@ -6,14 +6,14 @@ import { allocate, moveHost, network, release, restore } from '../../ledger/worl
 import { record, zone } from '../../ledger/zone-commands.js'
 import type { GoldenScript } from '../golden-script.js'
 
-export function moves(script: GoldenScript, version = 18): void {
+export function moves(script: GoldenScript): void {
   const from = script.runAndGetId(network('198.19.96.0/24', { holdHours: 1 }))
   const to = script.runAndGetId(network('198.19.97.0/24'))
   script.run(zone('moves.example', { networks: ['198.19.96.0/24'] }))
   script.run(record('vip', 'A', '198.19.96.1', 'moves.example'))
   const host = { hostname: 'mover', holder: 'vm/1', facts: { mac: '02:00:00:00:09:01' } }
-  // From version 19, the host gets the record's address only if it asks for it.
-  const place = version < 19 ? { count: 1 } : { ip: '198.19.96.1' }
+  // The host gets the record's address only if it asks for it.
+  const place = { ip: '198.19.96.1' }
   const id = script.runAndGetId({ ...allocate(from, place), ...host, ttlMs: 86_400_000 })
   const run = script.runAndGetId(allocate(from, { count: 2 }))
   script.expectRefusal('not-movable', moveHost(run, { networkId: to }))
@@ -47,9 +47,9 @@ export function natUndo(script: GoldenScript): void {
 }
 
 /** Since command version 19, the first move changes the host's site, and the others warn that it stays. */
-export function movedSites(script: GoldenScript, version: number): void {
+export function movedSites(script: GoldenScript): void {
   const add = (index: number, tags: string[]): number =>
-    script.runAndGetId(network(`2001:db8:5e${version}:${index}::/64`, { tags }))
+    script.runAndGetId(network(`2001:db8:5e19:${index}::/64`, { tags }))
   const leeds = add(1, ['site=leeds'])
   let id = script.runAndGetId({ ...allocate(leeds), tags: ['site=Leeds', 'till'] })
   for (const networkId of [add(2, ['site=york']), add(3, []), leeds])

@@ -3,7 +3,7 @@ import { network } from '../../ledger/world.js'
 import { editRecord, editZone, hostWith, record, zone } from '../../ledger/zone-commands.js'
 import type { GoldenScript } from '../golden-script.js'
 
-export function records(script: GoldenScript, version = 17): void {
+export function records(script: GoldenScript): void {
   const [name, reverse] = ['mill.example', '100.77.0.0/24']
   const id = script.runAndGetId(network(reverse))
   script.run(zone(name, { networks: [reverse], ttl: 1_209_600, nsTtl: 3600 }))
@@ -26,8 +26,7 @@ export function records(script: GoldenScript, version = 17): void {
   script.run(hostWith(id, '100.77.0.2', 'pc.annex.mill.example', { dns_ttl: 30 }))
   script.run(hostWith(id, '100.77.0.4', 'www', { dns_only: 'ptr' }))
   const meaningless = hostWith(id, '100.77.0.5', 'www', { dns_only: 'both' })
-  if (version === 17) script.expectRefusal('invalid', meaningless)
-  else script.run(meaningless)
+  script.run(meaningless)
   script.run(zone(`lab.${name}`, { networks: ['100.77.0.0/25'], ns: [`ns.lab.${name}`] }))
   script.run(hostWith(id, '100.77.0.53', 'ns', {}))
   script.run(editZone(name, { nsTtl: null }))

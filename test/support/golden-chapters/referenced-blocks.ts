@@ -1,5 +1,4 @@
 // Part of the script for the golden log: blocks and referenced addresses (command version 20).
-import { UNUSED_CHOICE_VERSION } from '../../../src/ledger/index.js'
 import { allocate, block, network, pool } from '../../ledger/world.js'
 import { record, zone } from '../../ledger/zone-commands.js'
 import type { GoldenScript } from '../golden-script.js'
@@ -7,7 +6,7 @@ import type { GoldenScript } from '../golden-script.js'
 const ZONE = 'referenced-blocks.example'
 const POOL = 'referenced-loopbacks'
 
-export function referencedBlocks(script: GoldenScript, version = 20): void {
+export function referencedBlocks(script: GoldenScript): void {
   const links = script.runAndGetId(network('100.93.211.0/28'))
   script.run(pool(POOL, '100.93.212.0/30', { strategy: 'last' }))
   script.run(zone(ZONE))
@@ -15,12 +14,11 @@ export function referencedBlocks(script: GoldenScript, version = 20): void {
   script.run(record('link-2', 'A', '100.93.211.5', ZONE))
   script.run(record('pe-1', 'A', '100.93.212.3', ZONE))
   script.run(allocate(links, { prefixLength: 32 }))
-  // Before command version 21, this block contains the address of link-2, and warns.
+  // This block passes over the address of link-2.
   script.run(allocate(links, { prefixLength: 30 }))
   script.run(block(POOL, 32))
   script.restart()
   for (let count = 0; count < 2; count++) script.run(block(POOL, 32))
   // Only the address of pe-1 is left.
-  if (version >= UNUSED_CHOICE_VERSION) script.expectRefusal('pool-exhausted', block(POOL, 32))
-  else script.run(block(POOL, 32))
+  script.expectRefusal('pool-exhausted', block(POOL, 32))
 }

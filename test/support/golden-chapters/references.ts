@@ -1,5 +1,4 @@
 // Part of the script for the golden log: referenced addresses are chosen last (command version 19).
-import { UNUSED_CHOICE_VERSION } from '../../../src/ledger/index.js'
 import { serve, setHost, withMac } from '../../ledger/dhcp-commands.js'
 import { range } from '../../ledger/range-commands.js'
 import { allocate, moveHost, network } from '../../ledger/world.js'
@@ -8,7 +7,7 @@ import type { GoldenScript } from '../golden-script.js'
 
 const ZONE = 'references.example'
 
-export function references(script: GoldenScript, version = 19): void {
+export function references(script: GoldenScript): void {
   const clients = script.runAndGetId(network('100.93.201.0/24'))
   const servers = script.runAndGetId(network('100.93.202.0/29'))
   const rangeId = script.runAndGetId(range(servers, '100.93.202.5', '100.93.202.6'))
@@ -20,12 +19,8 @@ export function references(script: GoldenScript, version = 19): void {
   script.run(setHost(host, { dhcpSettings: JSON.stringify({ ntpServers: ['100.93.202.3'] }) }))
   const moved = script.runAndGetId(allocate(servers))
   script.restart()
-  // Only referenced addresses are left outside the range. Each of these warns, or is refused from command version 21.
-  const isRefused = version >= UNUSED_CHOICE_VERSION
-  for (let count = 0; count < 3; count++)
-    if (isRefused) script.expectRefusal('no-space', allocate(servers))
-    else script.run(allocate(servers))
+  // Only referenced addresses are left outside the range.
+  for (let count = 0; count < 3; count++) script.expectRefusal('no-space', allocate(servers))
   script.run(moveHost(moved, { rangeId }))
-  if (isRefused) script.expectRefusal('range-full', allocate(servers, { rangeId }))
-  else script.run(allocate(servers, { rangeId }))
+  script.expectRefusal('range-full', allocate(servers, { rangeId }))
 }

@@ -13,7 +13,7 @@ import {
 } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
 
-export function restoredSites(script: GoldenScript, version = 20): void {
+export function restoredSites(script: GoldenScript): void {
   const tags = ['site=weimar']
   const stayingId = script.runAndGetId(network('100.99.210.0/24', { tags }))
   const deletedId = script.runAndGetId(network('100.99.211.0/24', { tags }))
@@ -34,10 +34,8 @@ export function restoredSites(script: GoldenScript, version = 20): void {
   const userId = script.runAndGetId({ type: 'service-account.create', username, role: 'member' })
   script.run(grant(userId, 'manage', '100.99.210.0/23', { prefixLengthMin: 25 }))
   script.expectRefusal('grant-limit', undoDeletion(revision), script.signedIn(userId))
-  if (version >= 21) {
-    script.expectRefusal('vlan-id-taken', undoDeletion(revision))
-    script.run(releaseNumber('thuringia', '5'))
-  }
+  script.expectRefusal('vlan-id-taken', undoDeletion(revision))
+  script.run(releaseNumber('thuringia', '5'))
   script.run(undoDeletion(revision))
   script.run(restore(hostId))
   const edit = { type: 'network.update', id: stayingId, ifRevision: null, set: { tags } } as const
