@@ -89,6 +89,17 @@ export class ModelSpace {
   /** The names of the VRFs, whose ids count from 1. */
   readonly vrfs = ['default']
   private readonly heirs = new Map<string, Set<number>>()
+  private knownCells: Map<Network, readonly Cell[]> | null = null
+
+  /** Runs queries that change nothing, and counts the addresses of each network only once for all of them. */
+  whileUnchanged(query: () => void): void {
+    this.knownCells = new Map()
+    try {
+      query()
+    } finally {
+      this.knownCells = null
+    }
+  }
 
   /** The ids of the networks that got an ended allocation's first address by splits and merges since it last changed. */
   heirsOf({ id, revision }: Allocation): Set<number> {
@@ -191,7 +202,14 @@ export class ModelSpace {
   }
 
   /** The network's own addresses: those that are in no network inside it. */
-  cells(network: Network, range = rangeOf(network)): Cell[] {
+  cells(network: Network, range?: AddressRange): readonly Cell[] {
+    if (range !== undefined) return this.cellsIn(network, range)
+    const cells = this.knownCells?.get(network) ?? this.cellsIn(network, rangeOf(network))
+    this.knownCells?.set(network, cells)
+    return cells
+  }
+
+  private cellsIn(network: Network, range: AddressRange): Cell[] {
     const usable = usableRange(network)
     const inside = this.children(network).map(rangeOf)
     const claims = this.claims(network.id, range)

@@ -77,13 +77,15 @@ class Comparison {
       throw difference(outcome, wanted, `the answer to ${JSON.stringify(request)}`)
     note(outcomeName(request, outcome, world.revision))
     notePassedOver(model.space, request.command, outcome)
-    this.checkNetworks()
-    checkQueries(this.world.ledger, this.model.space)
-    checkRegions(this.world.ledger, this.model)
-    this.noteGateways()
-    this.checkPools()
-    this.checkNumbers()
-    this.checkRows()
+    model.space.whileUnchanged(() => {
+      this.checkNetworks()
+      checkQueries(this.world.ledger, this.model.space)
+      checkRegions(this.world.ledger, this.model)
+      this.noteGateways()
+      this.checkPools()
+      this.checkNumbers()
+      this.checkRows()
+    })
     const effective = outcome.ok && outcome.originalRevision === world.revision
     this.checkChanges(request.command, effective)
   }
