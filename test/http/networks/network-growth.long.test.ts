@@ -2,6 +2,7 @@
 
 import type { Test } from 'tap'
 import type { Api } from '../../../src/client/index.js'
+import { client, promise } from '../../ledger/dhcp-commands.js'
 import { lease } from '../../ledger/dhcp-scopes.js'
 import { startImportServer } from '../../support/import-server.js'
 import { t } from '../../support/tap.js'
@@ -221,6 +222,20 @@ t.test('a served network merges with a plain neighbour, whichever is named first
     t.equal((await admin(`GET networks/${first}/dhcp`)).json.cidr, GROWN.cidr)
     t.same(await listed(admin, 'grants?team=desk', 'scope'), [{ vrf: 'default', ...GROWN }])
   }
+})
+
+t.test('the dry run lists the clients that a scope takes from a disabled one', async t => {
+  const { admin, make, gateway, serve } = await start(t)
+  const { id } = await make('networks', { cidr: '10.2.0.0/16' })
+  const range = await make('ranges', { first: '10.2.9.100', last: '10.2.9.109' })
+  await admin(`PUT networks/${id}/dhcp`, { ranges: [range.id] })
+  const host = await make('allocations', { ip: '10.2.1.7', mac_address: client(7).mac })
+  t.ok(gateway.apply(promise(Number(host.id.replace('alloc-', '')), 7, 3600)).ok)
+  await admin(`PUT networks/${id}/dhcp`, { ranges: [range.id], enabled: false })
+  await serve()
+  const { json, text } = await admin(`POST ${OFFICE}/resize?dry_run=true`, GROWN)
+  const ips = json.clients?.first.map(({ ip }: { ip: string }) => ip)
+  t.same(ips?.sort(), ['10.2.0.100', '10.2.1.7'], text)
 })
 
 t.test('what would strand a client is refused', async t => {

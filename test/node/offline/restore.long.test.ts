@@ -216,3 +216,18 @@ t.test('what a failed restore could not delete is no obstacle, but other files a
   await restore()
   t.ok((await checkDirectory(directory)).ok)
 })
+
+t.test('a restore that fails while it gives its files to their owner can be repeated', async t => {
+  const file = await makeBackup(t)
+  const directory = temporaryDirectory(t)
+  const restore = () => restoreDirectory({ file, directory, nodeId: 1 })
+  // That step begins by asking who runs it, so it fails here whether or not the test runs as root.
+  const { getuid } = process
+  process.getuid = () => {
+    throw new Error('EIO: the disk failed')
+  }
+  const failed = restore().finally(() => Object.assign(process, { getuid }))
+  await t.rejects(failed, /the disk failed/)
+  await t.resolves(restore())
+  t.ok((await checkDirectory(directory)).ok)
+})
