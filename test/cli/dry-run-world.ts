@@ -4,8 +4,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Test } from 'tap'
 import { Sealer, systemRandom } from '../../src/auth/index.js'
-import { createProgram, type ProcessIo, runProgram } from '../../src/cli/index.js'
-import { localClusterCommands, localCommands } from '../../src/cli/local/index.js'
 import { ImportJob } from '../../src/effects/index.js'
 import { makeAuthority } from '../../src/lib/index.js'
 import { systemClock } from '../../src/raft/index.js'
@@ -16,6 +14,7 @@ import { PASSWORD, startOffice } from '../http/subnet/office.js'
 import type { Run } from '../support/command-line.js'
 import { foundAtVersion } from '../support/held-directory.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { runInProcess } from './local/run-in-process.js'
 
 export type World = {
   /** `DIR` in a word stands for the world's directory, and `DNS_SERVER` for an empty DNS server. */
@@ -77,7 +76,7 @@ export async function startWorld(t: Test): Promise<World> {
     gateway,
     call: (method, path, body) => office.callWithToken(token, method, path, body),
     run: words =>
-      runLine(
+      runInProcess(
         words.map(word => word.replace('DIR', directory).replace('DNS_SERVER', dnsServer.label)),
         environment,
       ),
@@ -95,22 +94,4 @@ function addVoter(states: string): void {
   const db = openDatabase(join(states, name, 'state.db'), { mode: 'write', cacheBytes: 1 << 20 })
   db.exec(`UPDATE state SET membership = json_insert(membership, '$.voters[#]', 2)`)
   db.close()
-}
-
-/** Unlike `ipam` of the test support, this has the commands that work on a data directory. */
-async function runLine(
-  args: readonly string[],
-  environment: ProcessIo['environment'],
-): Promise<Run> {
-  const out: string[] = []
-  const err: string[] = []
-  const io: ProcessIo = {
-    environment,
-    stdout: text => void out.push(text),
-    stderr: text => void err.push(text),
-    writeBytes: async bytes => void out.push(Buffer.from(bytes).toString()),
-    isTerminal: false,
-  }
-  const code = await runProgram(createProgram(io, localCommands, localClusterCommands), args, io)
-  return { code, out: out.join(''), err: err.join('') }
 }

@@ -8,6 +8,7 @@ import { localClusterCommands, localCommands } from '../../src/cli/local/index.j
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
 import { decodeJoinToken, type JoinToken, softwareVersion } from '../../src/lib/index.js'
 import { host } from '../ledger/import-samples.js'
+import { isDeep } from '../support/depth.js'
 import { applyRun } from '../support/source-runs.js'
 import { t } from '../support/tap.js'
 import { COMMANDS, PLANNING_COMMANDS, ROUTES, SETUP, SHEET } from './dry-run-cases.js'
@@ -111,8 +112,10 @@ t.test('dry runs', async t => {
     const states = readStoppedStates(world)
     t.equal(states.length, 2)
     for (const [name, modes] of Object.entries(COMMANDS))
-      for (const mode of modes)
-        for (const flag of ['', ...(found.get(name) ?? [])]) {
+      for (const mode of modes) {
+        // Every mode and every option runs at any depth, but not every combination of them.
+        const flags = isDeep || mode === modes[0] ? (found.get(name) ?? []) : []
+        for (const flag of ['', ...flags]) {
           const line = `${name} ${mode} --dry-run ${flag}`
           const before = revision()
           const { code, err } = await run(line)
@@ -120,6 +123,7 @@ t.test('dry runs', async t => {
           // A refused command would prove nothing. A scan succeeds only where fping is installed.
           if (flag === '' && name !== 'scan') t.equal(code, 0, `${line} succeeds`, { err })
         }
+      }
     t.ok(Buffer.concat(readStoppedStates(world)).equals(Buffer.concat(states)), 'stopped nodes')
     t.match(await run('import --apply IMPORT --dry-run'), { code: 2 })
   })

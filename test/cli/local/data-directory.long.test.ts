@@ -5,11 +5,7 @@ import { join } from 'node:path'
 import { PREVIOUS_RELEASE } from '../../../src/lib/index.js'
 import { ipamProgram } from '../../support/processes.js'
 import { t } from '../../support/tap.js'
-
-function ipam(args: readonly string[], env: Record<string, string>) {
-  const run = spawnSync(process.execPath, [ipamProgram(), ...args], { env, encoding: 'utf8' })
-  return { code: run.status, err: run.stderr }
-}
+import { runInProcess } from './run-in-process.js'
 
 const folder = t.testdir({
   // Without its secret and --node, no node could start from it.
@@ -34,14 +30,19 @@ for (const command of [
       [['--data-dir', '/none/flag'], { IPAM_CONFIG: '/none', IPAM_DATA_DIR: '/' }, '/none/flag'],
     ] as const) {
       const err = new RegExp(`there is no directory ${directory}$`, 'm')
-      t.match(ipam([...command, ...flags], environment), { code: 2, err }, directory)
+      t.match(await runInProcess([...command, ...flags], environment), { code: 2, err }, directory)
     }
-    t.match(ipam(command, { IPAM_CONFIG: '/none' }), { code: 2, err: /cannot read \/none/ })
+    t.match(await runInProcess(command, { IPAM_CONFIG: '/none' }), {
+      code: 2,
+      err: /cannot read \/none/,
+    })
   })
 
+// The real program shows that the process's environment reaches the commands.
 t.test('restore', async t => {
   const used = join(folder, 'used')
-  const { err } = ipam(['restore', join(folder, 'backup')], { IPAM_DATA_DIR: used })
-  t.match(err, used)
+  const args = [ipamProgram(), 'restore', join(folder, 'backup')]
+  const env = { IPAM_DATA_DIR: used }
+  t.match(spawnSync(process.execPath, args, { env, encoding: 'utf8' }).stderr, used)
   t.ok(existsSync(join(used, 'file')))
 })

@@ -4,8 +4,6 @@ import { spawnSync } from 'node:child_process'
 import { cpSync, lstatSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
-import { createProgram, runProgram } from '../../../src/cli/index.js'
-import { localCommands } from '../../../src/cli/local/index.js'
 import { PREVIOUS_RELEASE } from '../../../src/lib/index.js'
 import { checkDirectory } from '../../../src/node/index.js'
 import {
@@ -32,34 +30,26 @@ import { foundAtVersion, leftForNewer } from '../../support/held-directory.js'
 import { ipamProgram } from '../../support/processes.js'
 import { HAS_UNRELEASED_VERSION } from '../../support/releases.js'
 import { t } from '../../support/tap.js'
+import { runInProcess } from './run-in-process.js'
 
 const TO = ['--to', PREVIOUS_RELEASE.version]
 const NEWER_VERSION = PREVIOUS_RELEASE.commandVersion + 1
 const NOBODY = 65534
 
-async function downgrade(directory: string, ...flags: string[]): Promise<Run> {
-  const out: string[] = []
-  const err: string[] = []
-  const io = {
-    environment: {},
-    stdout: (text: string) => void out.push(text),
-    stderr: (text: string) => void err.push(text),
-    writeBytes: async () => {},
-    isTerminal: false,
-    columns: null,
-  }
-  const args = ['downgrade', '--data-dir', directory, ...flags]
-  const code = await runProgram(createProgram(io, localCommands), args, io)
-  return { code, out: out.join(''), err: err.join('') }
+function downgrade(directory: string, ...flags: string[]): Promise<Run> {
+  return runInProcess(['downgrade', '--data-dir', directory, ...flags])
 }
 
 const stateOf = (directory: string): string => currentDatabasePath(directory) as string
 
-async function heldNode(t: Test): Promise<string> {
+const original = temporaryDirectory(t)
+await foundAtVersion(original, PREVIOUS_RELEASE.commandVersion)
+await changeIdentity(original, { heldSinceMs: 1 })
+mkdirSync(join(original, 'receiving'))
+
+function heldNode(t: Test): string {
   const directory = temporaryDirectory(t)
-  await foundAtVersion(directory, PREVIOUS_RELEASE.commandVersion)
-  await changeIdentity(directory, { heldSinceMs: 1 })
-  mkdirSync(join(directory, 'receiving'))
+  cpSync(original, directory, { recursive: true })
   return directory
 }
 
@@ -106,7 +96,7 @@ async function assertRefused(t: Test, directory: string, why: RegExp): Promise<v
 }
 
 t.test('it changes nothing without --yes, and checks the options', async t => {
-  const directory = await heldNode(t)
+  const directory = heldNode(t)
   const file = join(temporaryDirectory(t), 'cluster.yaml')
   writeFileSync(file, 'upgrade: {hold: true}\n')
   const before = dataOf(directory)
@@ -126,7 +116,7 @@ t.test('it changes nothing without --yes, and checks the options', async t => {
 })
 
 t.test('what a crash left in the write-ahead log survives, however often it is run', async t => {
-  const running = await heldNode(t)
+  const running = heldNode(t)
   const entries = writes()
   await appendToLog(running, entries)
   const store = await openStoreAsItIs(t, running)
@@ -155,7 +145,7 @@ t.test('what a crash left in the write-ahead log survives, however often it is r
 })
 
 t.test('entries that only the log has stay there', async t => {
-  const directory = await heldNode(t)
+  const directory = heldNode(t)
   await appendToLog(directory, writes())
   t.match(await downgrade(directory, ...TO, '--yes'), { code: 0, out: /not yet applied: 2/ })
   await hashOf(t, directory)
@@ -163,7 +153,7 @@ t.test('entries that only the log has stay there', async t => {
 })
 
 t.test('the install of a snapshot is left for the next start to finish', async t => {
-  const directory = await heldNode(t)
+  const directory = heldNode(t)
   const store = await openStoreAsItIs(t, directory)
   await store.apply(writes())
   await store.close()
@@ -175,7 +165,7 @@ t.test('the install of a snapshot is left for the next start to finish', async t
 })
 
 t.test('a newer command version is refused, with what is still possible', async t => {
-  const notHeld = await heldNode(t)
+  const notHeld = heldNode(t)
   withDatabase(stateOf(notHeld), 'write', db =>
     db.exec(`UPDATE state SET cluster = json_set(cluster, '$.commandVersion', ${NEWER_VERSION})`),
   )
@@ -185,7 +175,7 @@ t.test('a newer command version is refused, with what is still possible', async 
 // This program can write such an entry only if its command version is newer than the previous release's.
 if (HAS_UNRELEASED_VERSION)
   t.test('a newer entry is refused, although it is not committed', async t => {
-    const directory = await heldNode(t)
+    const directory = heldNode(t)
     const entry = new EntryMaker(1).command(createNetwork('10.0.0.0/24'), {
       version: NEWER_VERSION,
     })
@@ -198,7 +188,7 @@ if (HAS_UNRELEASED_VERSION)
   })
 
 t.test('a converted copy replaces the state, and has the same data', async t => {
-  const directory = await heldNode(t)
+  const directory = heldNode(t)
   const hash = await hashOf(t, directory)
   const { schema } = PREVIOUS_RELEASE
   const converted = await convertState({ directory, databasePath: stateOf(directory), schema })
@@ -207,7 +197,7 @@ t.test('a converted copy replaces the state, and has the same data', async t => 
 })
 
 t.test('it needs room for the copy and its write-ahead log', async t => {
-  const path = stateOf(await heldNode(t))
+  const path = stateOf(heldNode(t))
   const disk = (free: number) => ({ freeBytes: async () => free, spareBytes: 0 })
   const { size } = lstatSync(path)
   await t.rejects(assertRoomToConvert(path, disk(2 * size - 1)), NoRoomError)
@@ -215,7 +205,7 @@ t.test('it needs room for the copy and its write-ahead log', async t => {
 })
 
 t.test('a running node, an unfinished recovery and an empty directory are refused', async t => {
-  const directory = await heldNode(t)
+  const directory = heldNode(t)
   const lock = await DirectoryLock.take(directory)
   await assertRefused(t, directory, /is in use: stop the node first/)
   await lock.release()
@@ -235,7 +225,7 @@ t.test('any release but the previous one is refused', async t => {
 })
 
 t.test("all files are the directory's owner's, also if root runs it", async t => {
-  const directory = await heldNode(t)
+  const directory = heldNode(t)
   if (process.getuid?.() === 0) spawnSync('chown', ['-R', `${NOBODY}:${NOBODY}`, directory])
   const args = [ipamProgram(), 'downgrade', '--data-dir', directory, ...TO, '--yes']
   t.match(spawnSync(process.execPath, args, { encoding: 'utf8' }), { status: 0, stderr: /^$/ })

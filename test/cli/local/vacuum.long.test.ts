@@ -33,6 +33,7 @@ import {
   openStoreAsItIs,
   temporaryDirectory,
 } from '../../store/support.js'
+import { isDeep } from '../../support/depth.js'
 import { foundAtVersion } from '../../support/held-directory.js'
 import { ipamProgram } from '../../support/processes.js'
 import { t } from '../../support/tap.js'
@@ -136,7 +137,7 @@ t.test('kill -9 during either copy loses nothing, and the next run cleans up', a
   const directory = await olderNode(t, temporaryDirectory(t), 30)
   const hash = hashOf(directory)
   const copyFolders = () => readdirSync(directory).filter(name => name.startsWith('.ipam-check-'))
-  for (const name of ['state.db', 'finder.db']) {
+  for (const name of isDeep ? ['state.db', 'finder.db'] : ['state.db']) {
     const child = spawn(process.execPath, argumentsFor(directory, '--yes'), { stdio: 'ignore' })
     const exited = once(child, 'exit')
     const isCopying = () => copyFolders().some(folder => existsSync(join(directory, folder, name)))

@@ -33,8 +33,9 @@ async function stateAfter(t: Test, commands: readonly Command[], sql = ''): Prom
   return readFileSync(path)
 }
 
-async function setUp(t: Test, ownState?: Buffer, version?: number) {
-  const state = ownState ?? (await stateAfter(t, []))
+const emptyState = await stateAfter(t, [])
+
+async function setUp(t: Test, state: Buffer = emptyState, version?: number) {
   const harness = await new Harness(await openGateway(t, version)).start({
     dataDirectory: temporaryDirectory(t),
   })
