@@ -6,6 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import { atFullDepth, isDeep } from '../support/depth.js'
 import { projectRoot } from '../support/processes.js'
 import { isRecording, RECORD_COMMAND } from '../support/recording.js'
 import { t } from '../support/tap.js'
@@ -47,16 +48,17 @@ function record(measured: Figures, why: string | undefined): void {
 }
 
 t.test('nothing costs more than was recorded', async t => {
-  const [small, keys, leases] = await Promise.all([
-    measure(),
-    measureLarge('keys'),
-    measureLarge('leases'),
-  ])
-  const large = { ...keys.costs, ...leases.costs }
+  // Filling the large tables takes longer than everything else together.
+  const largeWorks = isDeep || isRecording ? ['keys', 'leases'] : []
+  const [small, ...others] = await Promise.all([measure(), ...largeWorks.map(measureLarge)])
+  const large = Object.fromEntries(others.flatMap(({ costs }) => Object.entries(costs)))
   const measured = { ...small, costs: { ...small.costs, ...large } }
   if (isRecording) record(measured, process.env.WHY)
   const recorded = readRecorded()
-  t.strictSame(Object.keys(measured.costs), Object.keys(recorded.costs), 'all are measured')
+  const expected = Object.keys(recorded.costs).filter(
+    work => largeWorks.length > 0 || !work.includes(', beside '),
+  )
+  t.strictSame(Object.keys(measured.costs), expected, 'all are measured')
   for (const [work, { statements, calls, bytes }] of Object.entries(small.costs))
     t.ok(calls > 0, `${work}: ${statements} statements, ${calls} calls, ${bytes} bytes`)
   for (const [work, { statements, bytes }] of Object.entries(large))
@@ -65,16 +67,15 @@ t.test('nothing costs more than was recorded', async t => {
   t.strictSame(findRaises(recorded, measured), [], advice)
 })
 
-t.test('one more statement in an allocation is found', async t => {
-  const raises = findRaises(readRecorded(), await measure('statement')).join('\n')
-  t.match(raises, /^allocation: new statement: SELECT max\(id\) FROM claims$/m)
-  t.match(raises, /^allocation: statements rose from/m)
-})
-
-t.test('one more index is found, even an empty one', async t => {
-  const raises = findRaises(readRecorded(), await measure('index')).join('\n')
-  t.match(raises, /^new index: CREATE INDEX planted ON claims/m)
-})
+atFullDepth(t)?.test(
+  'one more statement and one more index, even an empty one, are found',
+  async t => {
+    const raises = findRaises(readRecorded(), await measure('planted')).join('\n')
+    t.match(raises, /^allocation: new statement: SELECT max\(id\) FROM claims$/m)
+    t.match(raises, /^allocation: statements rose from/m)
+    t.match(raises, /^new index: CREATE INDEX planted ON claims/m)
+  },
+)
 
 t.test('calls and bytes may be 3 % higher, and no more', async t => {
   const figuresOf = (count: number): Figures => ({

@@ -1,4 +1,4 @@
-// Prints the figures as JSON. With the argument `statement` or `index`, it adds one to the plain allocation and
+// Prints the figures as JSON. With the argument `planted`, it adds a statement and an index to the plain allocation and
 // measures only that. With `large` and a name, it measures that work beside many rows, and counts no calls.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -16,8 +16,8 @@ const { works, largeWorks } = await import('./works.js')
 let indexes: string[] = []
 
 function plant(store: Store): void {
-  if (mode === 'index') meter.db.exec('CREATE INDEX planted ON claims (id) WHERE id < 0')
-  if (mode === 'statement') {
+  if (mode === 'planted') {
+    meter.db.exec('CREATE INDEX planted ON claims (id) WHERE id < 0')
     const statement = meter.db.prepare('SELECT max(id) FROM claims')
     store.onApplied(requests => {
       for (const _ of requests) statement.get()

@@ -16,12 +16,22 @@ export function isChosen(line: string): boolean {
   return chosen.test(line.split(' ')[0] ?? '')
 }
 
-/** @param name of the program, relative to this folder and without an extension @returns the JSON that it printed */
-export async function measureInProcess<Measurement>(name: string): Promise<Measurement[]> {
+/** Whoever names routes is working on them, and so wants all their parameters measured at any depth. */
+export const hasChosenRoutes: boolean = process.env.IPAM_TEST_ROUTES !== undefined
+
+/**
+ * @param name of the program, relative to this folder and without an extension
+ * @param withParameters whether each route is also measured with each of its parameters
+ * @returns the JSON that it printed
+ */
+export async function measureInProcess<Measurement>(
+  name: string,
+  withParameters = true,
+): Promise<Measurement[]> {
   const program = fileURLToPath(new URL(`./${name}${EXTENSION}`, import.meta.url))
   const { stdout } = await promisify(execFile)(
     process.execPath,
-    [...LOADER, program, chosen.source],
+    [...LOADER, program, chosen.source, ...(withParameters ? [] : ['without-parameters'])],
     {
       env: { ...process.env, NODE_OPTIONS: undefined, NODE_V8_COVERAGE: undefined },
       cwd: projectRoot(),

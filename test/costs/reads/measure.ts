@@ -1,5 +1,5 @@
 // Measures every GET route in a small and a large company, and prints the measurements as JSON. An argument limits it
-// to the paths that match that regular expression.
+// to the paths that match that regular expression, and a second one, `without-parameters`, leaves out the filters.
 import type { Route } from '../../../src/http/route.js'
 import { routes } from '../../http/contract/recorded-answers-world.js'
 import { disableBackgroundWork } from './background-work.js'
@@ -21,6 +21,7 @@ async function openCompany(sites: number): Promise<Company> {
   return { server, samples }
 }
 
+const withParameters = process.argv[3] !== 'without-parameters'
 const INVENTORY_PATH = '/api/virtualization/virtual-machines/'
 
 async function measureRoute(
@@ -28,7 +29,9 @@ async function measureRoute(
   route: Route,
   caller: Caller,
 ): Promise<Measured[]> {
-  const requests = requestsOf(route, samples)
+  const requests = requestsOf(route, samples).filter(
+    ({ variant }) => withParameters || variant === 'plain' || variant === 'wide',
+  )
   // The first request compiles schemas and statements, which is not counted.
   const first = await server.send(caller, 'GET', requests[0]?.url ?? '')
   if (caller === 'member' && first.status === 403) return []
