@@ -25,12 +25,12 @@ import {
   rename,
   zone,
 } from '../ledger/zone-commands.js'
-import { cases, testSeed } from '../support/depth.js'
+import { cases, isDeep, testSeed } from '../support/depth.js'
 import { seededRandom } from '../support/seeded-random.js'
 import { t } from '../support/tap.js'
 import { answeredLines, host, linesOf, signal, startZones, ZONES } from './wanted-world.js'
 
-const STEPS = 60
+const STEPS = isDeep ? 60 : 20
 const LABELS = ['web', 'db', 'lab', 'a.lab', 'away', 'a.away']
 const HOSTNAMES = [
   'web',

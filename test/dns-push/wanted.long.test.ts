@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { Client } from '../../src/client/index.js'
 import { type WantedNames, wantedNames } from '../../src/dns-push/index.js'
 import { GatewayError } from '../../src/gateway/index.js'
-import { PUBLISHERS_MAX } from '../../src/ledger/index.js'
+import { type Command, PUBLISHERS_MAX } from '../../src/ledger/index.js'
 import { IMPORTED_TAG } from '../../src/lib/index.js'
 import { inDefault, startScoped } from '../http/access/scoped.js'
 import { lease } from '../ledger/dhcp-scopes.js'
@@ -16,6 +16,15 @@ import { host, linesOf, signal, startZones } from './wanted-world.js'
 async function countChanges(names: WantedNames): Promise<number | 'read-all'> {
   const changes = await names.nextChanges(signal)
   return changes.kind === 'sets' ? changes.sets.size : changes.kind
+}
+
+/** Hosts are cheaper to make in bulk than with an entry for each. */
+function inBulk(hosts: readonly Command<'allocation.create'>[]): Command[] {
+  const size = 250
+  return Array.from({ length: Math.ceil(hosts.length / size) }, (_, n) => ({
+    type: 'bulk',
+    steps: hosts.slice(n * size, (n + 1) * size),
+  }))
 }
 
 t.test('the sets are what DNS answers', async t => {
@@ -104,7 +113,10 @@ t.test('a read of many pages is exact although hosts change before every request
   const hosts = Array.from({ length: 1100 }, (_, n) =>
     allocate(3, { count: 1 }, { hostname: `h${n}` }),
   )
-  const { follow, gateway, apply } = await startZones(t, [network('10.0.16.0/20'), ...hosts])
+  const { follow, gateway, apply } = await startZones(t, [
+    network('10.0.16.0/20'),
+    ...inBulk(hosts),
+  ])
   const names = follow()
   const read = gateway.read.bind(gateway)
   let id = 2
@@ -168,7 +180,7 @@ t.test('a name is crowded only by the hosts that the zone publishes', async t =>
   const networks = [network('10.0.16.0/20'), network('172.16.0.0/20')]
   const worker = allocate(3, { count: 1 }, { hostname: 'worker' })
   const hosts = [...crowd(4, 'worker'), worker, ...crowd(3, 'many')]
-  const { follow } = await startZones(t, [...networks, ...hosts])
+  const { follow } = await startZones(t, [...networks, ...inBulk(hosts)])
   const { sets } = await follow().readAll(signal)
   t.same(sets.get('worker.corp.example A')?.values, ['10.0.16.1'])
   t.match(sets.get('many.corp.example A'), { isCrowded: true })

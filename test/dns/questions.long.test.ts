@@ -77,10 +77,10 @@ async function fill(url: string): Promise<void> {
   await allocate(url, { network_id: v6.id, hostname: 'web', ip: '2001:db8::5' })
   for (const hostname of ['outside', 'a.far.corp.example'])
     await allocate(url, { network_id: outside.id, hostname })
-  for (let n = 0; n < 80; n++)
-    await allocate(url, { network_id, hostname: n < 40 ? 'many' : 'more', ip: `10.1.0.${n}` })
-  for (let n = 0; n < 40; n++)
-    await allocate(url, { network_id, hostname: 'more', ip: `10.2.0.${n}` })
+  const steps = Array.from({ length: 120 }, (_, n) => ({
+    allocate: { network_id, hostname: n < 40 ? 'many' : 'more', ip: `10.1.0.${n}` },
+  }))
+  await create(url, 'allocations/bulk', { steps })
   for (const [name, type, data] of [
     ['@', 'MX', '10 web.corp.example.'],
     ['_sip._udp', 'SRV', '1 5 5060 sip.x.'],

@@ -8,7 +8,7 @@ import { move, vrf } from '../ledger/reshaping.js'
 import { allocate, network } from '../ledger/world.js'
 import { deleteZone, editZone, rename, zone } from '../ledger/zone-commands.js'
 import { neverAborted } from '../store/support.js'
-import { runs } from '../support/depth.js'
+import { isDeep, runs } from '../support/depth.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { t } from '../support/tap.js'
 
@@ -140,7 +140,7 @@ t.test('secondaries follow random changes of zones and hosts', async t => {
   const property = fc.property(fc.array(commands, { maxLength: 60, size: 'max' }), async steps => {
     differenceCount += await checkSecondaries(steps)
   })
-  await fc.assert(property, runs(150))
+  await fc.assert(property, { ...runs(), numRuns: isDeep ? 150 : 5 })
   t.ok(differenceCount > 0)
 })
 

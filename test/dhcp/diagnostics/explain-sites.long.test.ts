@@ -6,6 +6,7 @@ import { noChoices } from '../../../src/import/choices.js'
 import type { Harness } from '../../http/harness.js'
 import { startPlan } from '../../http/networks/plan.js'
 import { Importer } from '../../import/importer.js'
+import { isDeep } from '../../support/depth.js'
 import { projectRoot } from '../../support/processes.js'
 import { t } from '../../support/tap.js'
 import { readConfiguration, type Visitor } from '../sites/site.js'
@@ -15,7 +16,7 @@ import { explained, responderOn, served } from './explained.js'
 const FOLDER = join(projectRoot(), 'test', 'fixtures', 'dhcp-sites')
 const ALL = Array.from({ length: 254 }, (_, n) => n + 1)
 const ASKED = [{}, { 55: [6, 3, 15] }, { 55: ALL }, { 55: ALL, 57: [5, 220] }]
-const VISITORS_MAX = 25
+const VISITORS_MAX = isDeep ? 25 : 6
 
 /** @returns the addresses that were foretold */
 async function compare(t: Test, harness: Harness, visitors: readonly Visitor[]) {

@@ -1,5 +1,6 @@
 // Over random histories, a copy that follows by IXFR equals what AXFR gives, and that equals the node's answers.
 
+import { isDeep } from '../../support/depth.js'
 import { seededRandom } from '../../support/seeded-random.js'
 import { t } from '../../support/tap.js'
 import { call, createNetwork } from '../../system/http.js'
@@ -8,7 +9,7 @@ import { create, startDnsNodes } from '../nodes.js'
 import { serialOf, type Transfer, transferRequest, transferWithTtls } from './transfer-client.js'
 
 const SEEDS = Number(process.env.IPAM_TRANSFER_SEEDS ?? 1)
-const ROUNDS = 60
+const ROUNDS = isDeep ? 60 : 15
 const CIDRS = ['10.0.0.0/28', '10.0.1.0/28', '2001:db8::/124']
 const ZONES = [
   { name: 'corp.example', networks: ['10.0.0.0/16', '2001:db8::/64'] },
@@ -131,5 +132,5 @@ for (let seed = 1; seed <= SEEDS; seed++)
       )
     }
     t.same([...kinds].sort(), ['full', 'incremental', 'soa'])
-    t.equal(succeeded.size, 12, `every kind of change was made: ${[...succeeded]}`)
+    if (isDeep) t.equal(succeeded.size, 12, `every kind of change was made: ${[...succeeded]}`)
   })

@@ -6,6 +6,7 @@ import { promisify } from 'node:util'
 import dnsPacket from 'dns-packet'
 import { signRequest } from '../../../src/dns/messages/tsig.js'
 import { readTsig } from '../../../src/dns/messages/tsig-record.js'
+import { isDeep } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
 import { temporaryDirectory } from '../../system/cluster-of-three.js'
 import { allocate, call, createNetwork } from '../../system/http.js'
@@ -17,7 +18,9 @@ import { editZone, serialOf, transfer, transferRequest } from './transfer-client
 const run = promisify(execFile)
 const SECRET = Buffer.alloc(32, 1)
 const KEY = `-y hmac-sha256:ipam:${SECRET.toString('base64')}`
-const NAME_COUNT = Number(process.env.IPAM_TRANSFER_NAMES ?? 10_250)
+/** An IXFR is answered with the whole zone if more than this has changed. */
+const DIFFERENCE_MAX = 10_000
+const NAME_COUNT = Number(process.env.IPAM_TRANSFER_NAMES ?? (isDeep ? DIFFERENCE_MAX + 250 : 2250))
 const secondaries = ['127.0.0.1:9']
 
 const [node] = await startDnsNodes(t, 1)
@@ -113,12 +116,15 @@ t.test('a large zone comes in small messages, as it was when the transfer began'
   const difference = await transfer(node, transferRequest('corp.example', serialOf(middle)))
   t.equal(difference.lines.length, 2000 + 4)
 
-  const request = transferRequest('corp.example', serialOf(before))
+  const request =
+    NAME_COUNT > DIFFERENCE_MAX
+      ? transferRequest('corp.example', serialOf(before))
+      : transferRequest('corp.example')
   const addName = (count: number) => count === 1 && allocate(url, { network_id, hostname: 'late' })
   const large = await transfer(node, request, addName)
-  t.equal(large.lines.length, before.lines.length + NAME_COUNT, 'too many changes for a difference')
+  t.equal(large.lines.length, before.lines.length + NAME_COUNT, 'the whole zone is sent')
   t.equal(large.lines.at(-1), difference.lines[0])
-  t.ok(large.messageSizes.length > 10 && Math.max(...large.messageSizes) <= 16_384)
+  t.ok(large.messageSizes.length > NAME_COUNT / 1000 && Math.max(...large.messageSizes) <= 16_384)
 
   const hangUp = () => Promise.reject(new Error('gone'))
   for (let n = 0; n < 5; n++) await t.rejects(transfer(node, request, hangUp), /gone/)
