@@ -1,6 +1,7 @@
 // A small random plan in which every list that has filters has several different rows.
 import type { Test } from 'tap'
 import { seededRandom } from '../../support/seeded-random.js'
+import { lightClient } from '../light-client.js'
 import { startNetBox } from '../netbox/netbox.js'
 
 export type Json = ReturnType<typeof JSON.parse>
@@ -37,24 +38,20 @@ export async function openPlan(t: Test, seed: number): Promise<Plan> {
   const { office, token, url } = await startNetBox(t, {}, 'admin')
   const random = seededRandom(seed)
   const pick: Plan['pick'] = items => items[Math.floor(random() * items.length)] as never
-  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
+  const send = lightClient(t, url, token)
   const post: Builder['post'] = async (path, body) => {
     office.harness.gateway.timeMs += STEP_MS
-    const response = await fetch(url + path, {
-      method: 'POST',
-      headers,
-      body: JSON.stringify(body),
-    })
-    if (!response.ok) throw new Error(`POST ${path}: ${await response.text()}`)
-    return response.json()
+    const { status, text } = await send('POST', path, body)
+    if (status >= 300) throw new Error(`POST ${path}: ${text}`)
+    return JSON.parse(text)
   }
   await addNetBoxObjects({ post, pick })
   await addOtherObjects({ post, pick })
   const get = async (path: string): Promise<Reply> => {
-    const response = await fetch(new URL(path, url), { headers })
-    const json: Json = await response.json().catch(() => null)
-    const link = /<([^>]+)>; rel="next"/.exec(response.headers.get('link') ?? '')?.[1]
-    return { status: response.status, json, next: link ?? (json?.results ? json.next : null) }
+    const { status, headers, text } = await send('GET', path)
+    const json: Json = /\bjson/.test(headers['content-type'] ?? '') ? JSON.parse(text) : null
+    const link = /<([^>]+)>; rel="next"/.exec(String(headers.link))?.[1]
+    return { status, json, next: link ?? (json?.results ? json.next : null) }
   }
   return { get, pick }
 }

@@ -124,6 +124,8 @@ export function changesBetween(earlier: Reading, later: Reading): Change[] {
       changes.push({ row, field: 'exists', before: 'true', after: undefined })
       continue
     }
+    // Nearly all rows are unchanged, and flattening them costs far more than this comparison.
+    if (JSON.stringify(row.json) === JSON.stringify(laterRow.json)) continue
     const fieldsBefore = fieldsOf(row.json)
     const fieldsAfter = fieldsOf(laterRow.json)
     for (const field of new Set([...fieldsBefore.keys(), ...fieldsAfter.keys()])) {

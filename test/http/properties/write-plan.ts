@@ -1,5 +1,6 @@
 // The plan that the write property edits. It has an object of every kind, and hosts that inherit their labels.
 import type { Test } from 'tap'
+import { lightClient } from '../light-client.js'
 import { netboxBodies } from '../netbox/netbox-bodies.js'
 import { startOffice } from '../subnet/office.js'
 
@@ -11,14 +12,10 @@ export type Send = (method: string, path: string, body?: unknown) => Promise<Res
 /** Requests skip the harness's check against the OpenAPI document, which would take most of the property's time. */
 export async function startPlan(t: Test): Promise<Send> {
   const office = await startOffice(t, { auth: 'required' })
-  const headers = {
-    authorization: `Bearer ${await office.token('admin')}`,
-    'content-type': 'application/json',
-  }
+  const sendAsAdmin = lightClient(t, office.harness.url, await office.token('admin'))
   const send: Send = async (method, path, body) => {
-    const text = body === undefined ? null : JSON.stringify(body)
-    const response = await fetch(office.harness.url + path, { method, headers, body: text })
-    return { status: response.status, json: JSON.parse((await response.text()) || 'null') }
+    const { status, text } = await sendAsAdmin(method, path, body)
+    return { status, json: JSON.parse(text || 'null') }
   }
   const create = async (path: string, body: object, method = 'POST'): Promise<Json> => {
     const { status, json } = await send(method, path, body)
