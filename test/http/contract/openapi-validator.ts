@@ -41,6 +41,8 @@ export class OpenApiValidator {
       strict: false,
       allErrors: true,
       validateSchema: false,
+      // Compiles a shared schema once, and not into every response that refers to it.
+      inlineRefs: false,
       code,
       formats: numberFormats,
     })
