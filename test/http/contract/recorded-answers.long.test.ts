@@ -2,6 +2,7 @@
 // After an intended change, run `npm run record` and read the fixture's diff. The tests in test/programs compare bodies.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
+import { isDeep } from '../../support/depth.js'
 import { isRecording, RECORD_COMMAND } from '../../support/recording.js'
 import { t } from '../../support/tap.js'
 import { askEverything } from './recorded-answers-requests.js'
@@ -22,6 +23,11 @@ const callers: { readonly [name: string]: Caller } = {
   manager: { username: 'manager', auth: 'required' },
   admin: { username: 'admin', auth: 'required' },
 }
+/** These cover both modes, a caller without a token, and the lowest and highest of the recorded roles. */
+const callersInCi = ['nobody, open', 'user', 'admin']
+const askedCallers = Object.entries(callers).filter(
+  ([name]) => isDeep || isRecording || callersInCi.includes(name),
+)
 const heading = `# request | ${Object.keys(callers).join(' | ')}
 # An answer is its status, error code and [WWW-Authenticate]. " repeats the one before it.`
 
@@ -53,7 +59,7 @@ t.setTimeout(0)
 
 t.test('every route answers every caller as recorded', { timeout: 0 }, async t => {
   const answers = new Map<string, Reply[]>()
-  for (const caller of Object.values(callers)) {
+  for (const [, caller] of askedCallers) {
     const world = await World.open(t, caller)
     await askEverything(world)
     for (const [name, reply] of world.answers)
@@ -70,8 +76,9 @@ t.test('every route answers every caller as recorded', { timeout: 0 }, async t =
   t.same([...answers.keys()], [...recorded.keys()], 'the recorded requests are those asked')
   const mismatches = [...answers].flatMap(([name, replies]) =>
     replies.flatMap((reply, at) => {
-      const [now, before] = [summaryOf(reply), recorded.get(name)?.[at]]
-      const caller = Object.keys(callers)[at]
+      const caller = askedCallers[at]?.[0] ?? ''
+      const column = Object.keys(callers).indexOf(caller)
+      const [now, before] = [summaryOf(reply), recorded.get(name)?.[column]]
       return now === before
         ? []
         : [`${name} for ${caller}: was ${before}, is ${now}: ${reply.text}`]
