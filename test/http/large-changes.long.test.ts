@@ -3,6 +3,7 @@ import type { Test } from 'tap'
 import { SIZE_LIMIT_VERSION } from '../../src/ledger/index.js'
 import { heavyHost } from '../ledger/heavy-hosts.js'
 import { allocate, GENESIS } from '../ledger/world.js'
+import { atFullDepth } from '../support/depth.js'
 import { t } from '../support/tap.js'
 import { inDefault, listed, startScoped } from './access/scoped.js'
 
@@ -33,7 +34,7 @@ t.test('a site is deleted once some hosts are released', async t => {
   t.equal((await listed(admin, 'allocations', 'id')).length, 70)
 })
 
-t.test('a site is renamed once its hosts inherit the label', async t => {
+atFullDepth(t)?.test('a site is renamed once its hosts inherit the label', async t => {
   const { admin } = await startHeavy(t)
   for (const query of ['?dry_run=true', ''])
     t.match(await admin(`POST sites/bonn/rename${query}`, { name: 'kiel' }), tooLarge(/inherit/))
@@ -55,17 +56,20 @@ t.test('a network is moved in smaller networks', async t => {
   t.equal((await listed(admin, 'allocations?vrf=red', 'id')).length, ids.length)
 })
 
-t.test('a network is created or dissolved once a smaller one has some hosts', async t => {
-  const { admin, make } = await startHeavy(t)
-  const create = () => admin('POST networks', { cidr: '10.2.0.0/25' })
-  const dissolve = (id: string) => admin(`DELETE networks/${id}?to_parent=true`)
-  t.match(await create(), tooLarge(/all_usable/))
-  t.match(await dissolve('net-4'), tooLarge(/all_usable/))
-  const part = await make('networks', { cidr: '10.2.0.0/26', all_usable: true })
-  const { json: half } = await create()
-  for (const id of [half.id, 'net-4', part.id]) t.ok((await dissolve(id)).status < 300, id)
-  t.equal((await listed(admin, 'allocations?network_id=net-1', 'id')).length, ids.length)
-})
+atFullDepth(t)?.test(
+  'a network is created or dissolved once a smaller one has some hosts',
+  async t => {
+    const { admin, make } = await startHeavy(t)
+    const create = () => admin('POST networks', { cidr: '10.2.0.0/25' })
+    const dissolve = (id: string) => admin(`DELETE networks/${id}?to_parent=true`)
+    t.match(await create(), tooLarge(/all_usable/))
+    t.match(await dissolve('net-4'), tooLarge(/all_usable/))
+    const part = await make('networks', { cidr: '10.2.0.0/26', all_usable: true })
+    const { json: half } = await create()
+    for (const id of [half.id, 'net-4', part.id]) t.ok((await dissolve(id)).status < 300, id)
+    t.equal((await listed(admin, 'allocations?network_id=net-1', 'id')).length, ids.length)
+  },
+)
 
 t.test('a rename that an earlier version accepted can be undone', async t => {
   const { admin, make, gateway } = await startHeavy(t, SIZE_LIMIT_VERSION - 1)
@@ -78,23 +82,26 @@ t.test('a rename that an earlier version accepted can be undone', async t => {
   t.same(await listed(admin, 'sites', 'slug'), ['bonn'])
 })
 
-t.test('the undo of a rename or a split is refused if too much has been added since', async t => {
-  const { admin, make, gateway } = await startScoped(t, 'manage')
-  await admin('PATCH networks/net-4', { site: 'kiel' })
-  const renamed = await make('sites/kiel/rename', { name: 'bonn' })
-  const split = await admin('POST networks/net-4/split', { prefix_length: 25 })
-  for (const _ of ids) gateway.apply(heavyHost(5, { tags: ['site=bonn'] }))
-  const undos = [
-    [renamed.revision, /inherit/],
-    [split.headers.get('ipam-revision'), /all_usable/],
-  ] as const
-  for (const [revision, advice] of undos)
-    for (const prefix of ['/dry-run', ''])
-      t.match(await admin(`POST ${prefix}/api/v1/changes/${revision}/undo`, {}), tooLarge(advice))
-  for (const id of ids.slice(0, 20)) await admin(`PATCH allocations/${id}`, { tags: ['site='] })
-  await make(`changes/${renamed.revision}/undo`, {})
-  t.same(await listed(admin, 'sites', 'slug'), ['kiel'])
-})
+atFullDepth(t)?.test(
+  'the undo of a rename or a split is refused if too much has been added since',
+  async t => {
+    const { admin, make, gateway } = await startScoped(t, 'manage')
+    await admin('PATCH networks/net-4', { site: 'kiel' })
+    const renamed = await make('sites/kiel/rename', { name: 'bonn' })
+    const split = await admin('POST networks/net-4/split', { prefix_length: 25 })
+    for (const _ of ids) gateway.apply(heavyHost(5, { tags: ['site=bonn'] }))
+    const undos = [
+      [renamed.revision, /inherit/],
+      [split.headers.get('ipam-revision'), /all_usable/],
+    ] as const
+    for (const [revision, advice] of undos)
+      for (const prefix of ['/dry-run', ''])
+        t.match(await admin(`POST ${prefix}/api/v1/changes/${revision}/undo`, {}), tooLarge(advice))
+    for (const id of ids.slice(0, 20)) await admin(`PATCH allocations/${id}`, { tags: ['site='] })
+    await make(`changes/${renamed.revision}/undo`, {})
+    t.same(await listed(admin, 'sites', 'slug'), ['kiel'])
+  },
+)
 
 t.test('an undo checks permissions before it reads a large revision', async t => {
   const { admin, anna, make, grant, gateway, office, asking } = await startScoped(t, 'manage')
