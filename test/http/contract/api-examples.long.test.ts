@@ -10,14 +10,16 @@ import {
   startMemberStubs,
   startOneNodeCluster,
 } from '../../support/api-examples.js'
+import { atFullDepth } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
 import { until } from '../../system/until.js'
 
-for (const [path, examplesMin] of [
-  ['/openapi.json', 70],
-  ['/openapi/v1.json', 50],
+// The second document is a part of the first, and each needs a new node.
+for (const [parent, path, examplesMin] of [
+  [t, '/openapi.json', 70],
+  [atFullDepth(t), '/openapi/v1.json', 50],
 ] as const)
-  t.test(`each example of ${path} works on a new system, from top to bottom`, t =>
+  parent?.test(`each example of ${path} works on a new system, from top to bottom`, t =>
     sendExamples(t, path, examplesMin),
   )
 
