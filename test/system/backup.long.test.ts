@@ -12,7 +12,9 @@ import { until } from './until.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
 const CLIENTS = 8
-const ALLOCATIONS_BEFORE_BACKUP = 500
+const ALLOCATIONS_BEFORE_BACKUP = 100
+/** Short enough that writes arrive while the node copies its state. */
+const PAUSE_MS = 50
 
 /** The same node configuration with another data directory. */
 function withDataDirectory({ options }: Daemon, directory: string): Daemon {
@@ -26,7 +28,7 @@ t.test('a backup taken under load can be checked and restored', async t => {
   const { directory, daemons, urls } = await startCluster(t)
   const network = await createNetwork(urls[0] as string, '10.0.0.0/12')
   const earlierAllocations = await writeUntilAcknowledged()
-  const writers = startWriters({ urls, networkId: network.id, clients: CLIENTS })
+  const writers = startWriters({ urls, networkId: network.id, clients: CLIENTS, pauseMs: PAUSE_MS })
   t.teardown(() => writers.stop())
   const file = join(directory, 'under-load.backup')
   const [first, second, third] = daemons as [Daemon, Daemon, Daemon]

@@ -49,6 +49,15 @@ export async function appliedIndexOf(url: string): Promise<number> {
   return (body as { applied_index: number }).applied_index
 }
 
+/** Waits until the entry has left the log of each node, which also takes a checkpoint of its state. */
+export async function untilCompacted(urls: readonly string[], index: number): Promise<void> {
+  for (const url of urls)
+    await until(
+      `${url} has compacted its log beyond entry ${index}`,
+      async () => (await appliedIndexOf(url)) - (await metricOf(url, 'raft_log_entries')) > index,
+    )
+}
+
 /** The command version in use, as far as the node has applied the log. */
 export async function commandVersionOf(url: string): Promise<number> {
   const { body } = await call(url, '/api/v1/cluster/status')

@@ -9,7 +9,7 @@ import { checkLogged, leaderAmong, logOf, startCluster } from './cluster-of-thre
 import { allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { until } from './until.js'
-import { startWriters } from './writers.js'
+import { STEADY_PAUSE_MS, startWriters } from './writers.js'
 
 function withStateComparison({ options }: Daemon): Daemon {
   const environment = { ...options.environment, IPAM_STATE_COMPARE_EVERY: '1s' }
@@ -30,8 +30,14 @@ t.test(
     const { daemons, urls } = await startCluster(t, withStateComparison)
     const network = await createNetwork(urls[0] as string, '10.0.0.0/12')
     await allocate(urls[0] as string, { network_id: network.id, hostname: 'the-first' })
-    const writers = startWriters({ urls, networkId: network.id, clients: 4 })
+    const writers = startWriters({
+      urls,
+      networkId: network.id,
+      clients: 4,
+      pauseMs: STEADY_PAUSE_MS,
+    })
     t.teardown(() => writers.stop())
+    await writers.atFullSpeed(() => writers.waitForMore(50))
     await until('the nodes have compared their states under load', async () => {
       const seen = await Promise.all(urls.map(url => metric(url, 'ipam_state_hash_compared_index')))
       return seen.every(index => index > 50)

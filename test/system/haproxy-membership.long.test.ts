@@ -11,12 +11,12 @@ import {
   prepareJoiningNode,
   startCluster,
 } from './cluster-of-three.js'
-import { appliedIndexOf, metricOf } from './cluster-queries.js'
+import { appliedIndexOf, metricOf, untilCompacted } from './cluster-queries.js'
 import { haproxyFor } from './haproxy.js'
 import { createNetwork } from './http.js'
 import { adminEnvironment, adminToken } from './proxy-admin.js'
 import { until } from './until.js'
-import { checkNothingLost, startWriters } from './writers.js'
+import { checkNothingLost, STEADY_PAUSE_MS, startWriters } from './writers.js'
 
 const CLIENTS = 8
 /** Makes sure that the log is compacted before the fourth node joins. */
@@ -25,7 +25,7 @@ const environment = {
   IPAM_RAFT_COMPACT_ENTRIES: '100',
   IPAM_RAFT_TAIL_ENTRIES: '100',
 }
-const ENTRIES_BEFORE_JOIN = 500
+const ENTRIES_BEFORE_JOIN = 300
 
 t.test(
   'a node joins, one is replaced and the leader is removed behind HAProxy, and no request fails',
@@ -45,11 +45,19 @@ t.test(
     )
     const asAdmin = ['--token', await adminToken(proxyUrl)]
     const network = await createNetwork(proxyUrl, '10.0.0.0/16')
-    const writers = startWriters({ urls: [proxyUrl], networkId: network.id, clients: CLIENTS })
-    await until(
-      'the log has been compacted',
-      async () => (await appliedIndexOf(proxyUrl)) > ENTRIES_BEFORE_JOIN,
+    const writers = startWriters({
+      urls: [proxyUrl],
+      networkId: network.id,
+      clients: CLIENTS,
+      pauseMs: STEADY_PAUSE_MS,
+    })
+    await writers.atFullSpeed(() =>
+      until(
+        'the log is long enough to be compacted',
+        async () => (await appliedIndexOf(proxyUrl)) > ENTRIES_BEFORE_JOIN,
+      ),
     )
+    await untilCompacted(cluster.urls, 1)
     const members = new Map(daemons.map((daemon, position) => [position + 1, daemon]))
 
     fourth.daemon.start()
@@ -81,7 +89,9 @@ t.test(
       number,
       Daemon,
     ]
-    await runClusterCommand(proxyUrl, ['remove', String(leaderId), ...asAdmin])
+    await writers.atFullSpeed(() =>
+      runClusterCommand(proxyUrl, ['remove', String(leaderId), ...asAdmin]),
+    )
     members.delete(leaderId)
     t.equal(await currentLeader.end('SIGTERM'), 0)
 

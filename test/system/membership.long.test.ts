@@ -11,7 +11,7 @@ import {
 } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { until } from './until.js'
-import { checkNothingLost, startWriters } from './writers.js'
+import { checkNothingLost, STEADY_PAUSE_MS, startWriters } from './writers.js'
 
 const CLIENTS = 8
 
@@ -55,7 +55,12 @@ t.test(
     })
     t.equal((await call(joiner.url, '/readyz')).status, 503)
 
-    const writers = startWriters({ urls, networkId: network.id, clients: CLIENTS })
+    const writers = startWriters({
+      urls,
+      networkId: network.id,
+      clients: CLIENTS,
+      pauseMs: STEADY_PAUSE_MS,
+    })
     await allocate(urls[1] as string, { network_id: network.id })
     const leader = await leaderAmong(daemons)
     const followers = daemons.filter(daemon => daemon !== leader)
@@ -89,7 +94,7 @@ t.test(
       (await leaderAmong([...daemons, joiner])) === leader ? daemons.indexOf(leader) + 1 : 0
     t.not(leaderId, 0, 'the leader has not changed')
     const url = `${nodesPath}/${leaderId}?force=true`
-    const removed = await call(second.url, url, { method: 'DELETE' })
+    const removed = await writers.atFullSpeed(() => call(second.url, url, { method: 'DELETE' }))
     t.equal(removed.status, 204, JSON.stringify(removed.body))
     const remaining = [first, second, joiner]
     const commandVersionAt = async (url: string): Promise<unknown> =>

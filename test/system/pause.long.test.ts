@@ -6,7 +6,7 @@ import { Daemon } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { checkLogged, leaderAmong, startCluster, statusOf } from './cluster-of-three.js'
 import { allocate, call, createNetwork, type Network } from './http.js'
-import { checkNothingLost, startWriters } from './writers.js'
+import { checkNothingLost, STEADY_PAUSE_MS, startWriters } from './writers.js'
 
 const FREEZE_MS = 5000
 /** Reads queued in the frozen leader's sockets, which it handles while it still believes that it leads. */
@@ -19,10 +19,15 @@ t.test('a frozen leader serves no stale read, steps down and catches up', async 
   const frozen = await leaderAmong(daemons)
   const before = await statusOf(frozen.url)
   const others = daemons.filter(daemon => daemon !== frozen)
-  const writers = startWriters({ urls, networkId: loadNetwork.id, clients: 6 })
+  const writers = startWriters({
+    urls,
+    networkId: loadNetwork.id,
+    clients: 6,
+    pauseMs: STEADY_PAUSE_MS,
+  })
   t.teardown(() => frozen.signal('SIGCONT'))
 
-  frozen.signal('SIGSTOP')
+  await writers.atFullSpeed(async () => frozen.signal('SIGSTOP'))
   const freezeOver = sleep(FREEZE_MS)
   const successor = await leaderAmong(others)
   const written = await createNetwork(successor.url, '10.200.0.0/24')

@@ -5,7 +5,7 @@ import { t } from '../support/tap.js'
 import type { AcknowledgedAllocation } from './allocating-client.js'
 import { leaderAmong, startCluster } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
-import { checkNothingLost, startWriters } from './writers.js'
+import { checkNothingLost, STEADY_PAUSE_MS, startWriters } from './writers.js'
 
 const CLIENTS = 6
 
@@ -15,10 +15,15 @@ t.test('each node in turn, two of three and all three are killed, and nothing is
   const acknowledged: AcknowledgedAllocation[] = []
 
   await t.test('each node in turn, the leader first', async t => {
-    const writers = startWriters({ urls, networkId: network.id, clients: CLIENTS })
+    const writers = startWriters({
+      urls,
+      networkId: network.id,
+      clients: CLIENTS,
+      pauseMs: STEADY_PAUSE_MS,
+    })
     const leader = await leaderAmong(daemons)
     for (const victim of [leader, ...daemons.filter(daemon => daemon !== leader)]) {
-      await victim.end('SIGKILL')
+      await writers.atFullSpeed(() => victim.end('SIGKILL'))
       const others = daemons.filter(daemon => daemon !== victim)
       for (const { url } of others) await allocate(url, { network_id: network.id })
       victim.start()

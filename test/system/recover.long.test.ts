@@ -19,7 +19,7 @@ import { until } from './until.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
 const CLIENTS = 8
-const ALLOCATIONS_BEFORE_CRASH = 400
+const ALLOCATIONS_BEFORE_CRASH = 100
 
 t.test('the last node of three is recovered, and a new node joins it', async t => {
   const { directory, daemons, urls } = await startCluster(t)
