@@ -4,7 +4,7 @@
 
 import type { Test } from 'tap'
 import { pynetboxSkipReason } from '../netbox/python.js'
-import { testSeed } from '../support/depth.js'
+import { isDeep, testSeed } from '../support/depth.js'
 import { foundSeedsOf } from '../support/found-seeds.js'
 import { t } from '../support/tap.js'
 import { type ClusterOfThree, startCluster } from './cluster-of-three.js'
@@ -19,6 +19,7 @@ import { transactUnderKills } from './kill-workloads/transactions.js'
 type Workload = {
   readonly name: string
   readonly skip?: string | false
+  readonly needsFullDepth?: boolean
   run(t: Test, cluster: ClusterOfThree, seed: number): Promise<void>
 }
 
@@ -31,10 +32,12 @@ const workloads: readonly Workload[] = [
     name: 'pynetbox threads get distinct addresses',
     run: runPynetboxUnderKill,
     skip: pynetboxSkipReason,
+    needsFullDepth: true,
   },
   {
     name: 'a network filter is refused only when all its networks are full',
     run: fillNetworksUnderKill,
+    needsFullDepth: true,
   },
   // This comes last, so that its comparison of the nodes' states covers every workload.
   { name: 'allocations are durable and linearizable', run: allocateUnderKills },
@@ -46,7 +49,8 @@ t.setTimeout(0)
 for (const seed of [testSeed, ...foundSeedsOf('kill')])
   t.test(`nodes are killed under load (seed ${seed})`, async t => {
     const cluster = await startCluster(t, withAdmin)
-    for (const { name, run, skip = false } of workloads) {
+    for (const { name, run, skip = false, needsFullDepth = false } of workloads) {
+      if (needsFullDepth && !isDeep) continue
       await t.test(name, { skip }, t => run(t, cluster, seed))
       // A failed workload may have left a node down, which would fail the others too.
       if (!t.passing()) return

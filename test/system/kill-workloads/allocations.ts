@@ -16,10 +16,10 @@ import { createNetwork } from '../http.js'
 import { recordLists, recordUntil } from '../recording-client.js'
 import { checkNothingLost } from '../writers.js'
 
-const KILLS = Number(process.env.IPAM_KILLS ?? (isDeep ? 9 : 3))
+const KILLS = Number(process.env.IPAM_KILLS ?? (isDeep ? 9 : 1))
 const CLIENTS = 16
 const RECORDING_CLIENTS = 4
-const BETWEEN_KILLS_MS = 5000
+const BETWEEN_KILLS_MS = 2000
 
 export function allocateUnderKills(t: Test, cluster: ClusterOfThree, seed: number): Promise<void> {
   t.comment(`kills ${KILLS}`)

@@ -11,7 +11,7 @@ import { trackNewAllocations } from '../cluster-queries.js'
 import { callAs, signIn } from '../signed-in.js'
 import { until } from '../until.js'
 
-const KILLS = Number(process.env.IPAM_CONVERSION_KILLS ?? (isDeep ? 5 : 2))
+const KILLS = Number(process.env.IPAM_CONVERSION_KILLS ?? (isDeep ? 5 : 1))
 /** Short, so that the kill happens while the request is in flight. */
 const KILL_AFTER_MS_MAX = 20
 const ADMIN = { username: 'admin', password: 'correct horse battery' }

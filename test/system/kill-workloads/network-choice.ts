@@ -1,13 +1,12 @@
 // Many clients fill the networks that match one filter, on three real nodes, while the leader is killed.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Test } from 'tap'
-import { isDeep } from '../../support/depth.js'
 import { type ClusterOfThree, leaderAmong } from '../cluster-of-three.js'
 import { trackNewAllocations } from '../cluster-queries.js'
 import { type Allocation, type Answer, call } from '../http.js'
 
 const CLIENTS = 64
-const NETWORKS = isDeep ? 20 : 5
+const NETWORKS = 20
 const ADDRESSES = NETWORKS * 126
 const RETRIES_MAX = 1200
 const labels = { site: 'berlin', role: 'servers' }

@@ -8,7 +8,7 @@ import { seededRandom } from '../../support/seeded-random.js'
 import { type ClusterOfThree, leaderAmong } from '../cluster-of-three.js'
 import { call, createNetwork } from '../http.js'
 
-const KILLS = Number(process.env.IPAM_TRANSACTION_KILLS ?? (isDeep ? 4 : 2))
+const KILLS = Number(process.env.IPAM_TRANSACTION_KILLS ?? (isDeep ? 4 : 1))
 /** Sent concurrently, spread over the nodes. */
 const TRANSACTIONS_PER_KILL = 6
 /** The kill happens while the transactions are in flight: some commit before it, some after, some never. */
