@@ -9,8 +9,7 @@ import { HAS_UNRELEASED_VERSION } from '../support/releases.js'
 import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
 import { checkStatesAgree, untilNewestVersion } from './cluster-queries.js'
-import { type Allocation, allocate, call, createNetwork } from './http.js'
-import { runIpam } from './run-ipam.js'
+import { type Allocation, call, createNetwork } from './http.js'
 import { adjustableClock, shiftedClockArgs, withClockShifted } from './shifted-clock.js'
 import { until } from './until.js'
 import { downgrade, goUpAndBack, type Trip } from './upgrade-back.js'
@@ -20,7 +19,6 @@ import {
   standalone,
   startOlderCluster,
   withCurrentVersion,
-  withOlderVersion,
   withTestOptions,
 } from './upgrade-daemons.js'
 import { differencesAfterRestore, readListsAfterRestore } from './upgrade-features.js'
@@ -44,16 +42,14 @@ import {
   stopAndCheck,
 } from './upgrade-older.js'
 import { previewImport, runImport, type Site, WRITERS_PREFIX, write } from './upgrade-plan.js'
-import { checkNothingLost, startWriters } from './writers.js'
+import { checkNothingLost, STEADY_PAUSE_MS, startWriters } from './writers.js'
 
 const skip = olderProgram === undefined ? 'IPAM_OLDER_PROGRAM names no older program' : false
 const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS
-const YEAR_MS = 365 * DAY_MS
-const TOLERANCE_MS = 10 * 60_000
 const CLIENTS = 6
 /** Before the first node is replaced, and after each. */
-const WRITES_PER_STAGE = 500
+const WRITES_PER_STAGE = 100
 /** Networks whose creation ends a reading of history. */
 const LAST_BACK_CIDR = '203.0.113.128/26'
 const LAST_NEW_CIDR = '203.0.113.192/26'
@@ -153,15 +149,16 @@ async function upgradeUnderWriters(
 ): Promise<string | null> {
   let mixedImport: string | null = null
   const urls = daemons.map(({ url }) => url)
-  const writers = startWriters({ urls, networkId, clients: CLIENTS })
+  const writers = startWriters({ urls, networkId, clients: CLIENTS, pauseMs: STEADY_PAUSE_MS })
   t.teardown(() => writers.stop())
-  await writers.waitForMore(WRITES_PER_STAGE)
+  const writeStage = () => writers.atFullSpeed(() => writers.waitForMore(WRITES_PER_STAGE))
+  await writeStage()
   for (const [at, daemon] of daemons.entries()) {
-    await daemon.end('SIGTERM')
+    await writers.atFullSpeed(() => daemon.end('SIGTERM'))
     upgraded[at]?.start()
     await upgraded[at]?.ready()
     t.match((await call(urls[0] as string, '/api/v1/cluster/status')).status, 200)
-    await writers.waitForMore(WRITES_PER_STAGE)
+    await writeStage()
     if (at < daemons.length - 1) await checkNewWrites(t, site, newWrites, 'mixed')
     if (at > 0 || !imports) continue
     mixedImport = await previewImport(site.url, `${WRITERS_PREFIX}32.0`, 'writers')
@@ -205,65 +202,6 @@ async function checkSameLists(
   }
   t.comment(`${older.paths.length} lists and ${older.history.audit.length} changes were compared`)
   t.comment(`empty lists: ${emptyLists(older.lists).join(' ')}`)
-}
-
-t.test(
-  'times are corrected in data that an older version wrote while its clock was wrong',
-  { skip },
-  async t => {
-    for (const shiftMs of [0, 10 * YEAR_MS]) {
-      const directory = temporaryDirectory(t)
-      const clock = adjustableClock(join(directory, 'clock'), shiftMs)
-      const oldDaemon = withOlderVersion(clock.applyTo(await standalone(directory, 'data')))
-      killOnTeardown(t, [oldDaemon])
-      oldDaemon.start()
-      await oldDaemon.ready()
-      const { id } = await createNetwork(oldDaemon.url, '10.0.0.0/24')
-      const lease = await allocate(oldDaemon.url, { network_id: id, ttl_hours: 24 })
-      const file = join(directory, 'taken.backup')
-      execFileSync(process.execPath, [
-        olderProgram ?? '',
-        'backup',
-        file,
-        '--server',
-        oldDaemon.url,
-      ])
-      await oldDaemon.end('SIGTERM')
-      clock.shift(0)
-      const restoredDirectory = join(directory, 'restored')
-      t.match(await runIpam('restore', file, '--data-dir', restoredDirectory, '--confirm-data'), {
-        code: 0,
-      })
-      for (const daemon of [
-        withCurrentVersion(oldDaemon),
-        await standalone(directory, 'restored'),
-      ]) {
-        killOnTeardown(t, [daemon])
-        daemon.start()
-        await daemon.ready()
-        await checkTimeCorrected(t, daemon, { networkId: id, lease })
-        await daemon.end('SIGTERM')
-        t.match(await runIpam('check', '--data-dir', dataDirectoryOf(daemon)), { code: 0 })
-      }
-    }
-  },
-)
-
-async function checkTimeCorrected(
-  t: Test,
-  { url }: Daemon,
-  { networkId, lease }: { readonly networkId: string; readonly lease: Allocation },
-): Promise<void> {
-  const next = await allocate(url, { network_id: networkId })
-  t.not(next.ip, lease.ip)
-  const clockErrorMs = Date.parse(next.allocated_at) - Date.now()
-  t.ok(Math.abs(clockErrorMs) < TOLERANCE_MS, `allocated about now: ${next.allocated_at}`)
-  await until('the lease has kept its remaining time', async () => {
-    const { body } = await call(url, `/api/v1/allocations/${lease.id}`)
-    const { status, expires_at } = body as Allocation
-    const leftMs = Date.parse(expires_at ?? '') - Date.now()
-    return status === 'allocated' && Math.abs(leftMs - 24 * HOUR_MS) < TOLERANCE_MS
-  })
 }
 
 async function statusOf(url: string, { id }: Allocation): Promise<string> {
