@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Test } from 'tap'
+import { atFullDepth } from '../support/depth.js'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { type ClusterOfThree, leaderAmong, logOf, startCluster } from './cluster-of-three.js'
@@ -12,6 +13,7 @@ import { bearer, callAs, signIn } from './signed-in.js'
 import { until } from './until.js'
 
 const ADMIN = { username: 'admin', password: 'correct horse battery' }
+const NEW_PASSWORD = 'a new one that is known'
 const ANNA = { username: 'anna', password: 'staple of horses' }
 const NETWORKS = '/api/v1/networks'
 /** Long enough without a leader that the node's state counts as stale. */
@@ -30,8 +32,10 @@ function withLogin({ options }: Daemon, password: string | null): Daemon {
   })
 }
 
-/** `admin` in the result is the admin's access token. */
-async function startWithAdmin(t: Test): Promise<ClusterOfThree & { readonly admin: string }> {
+/** `admin` is the admin's access token. */
+type SignedInCluster = ClusterOfThree & { readonly admin: string }
+
+async function startWithAdmin(t: Test): Promise<SignedInCluster> {
   const cluster = await startCluster(t, daemon => withLogin(daemon, ADMIN.password))
   const admin = await until('the admin can sign in', () => signIn(cluster.urls[0] as string, ADMIN))
   return { ...cluster, admin }
@@ -49,8 +53,28 @@ function write(token: string, url: string, cidr: string) {
   return callAs(token, url, NETWORKS, { method: 'POST', body: { cidr } })
 }
 
-t.test('a login on one node is valid on the others, even after the leader is killed', async t => {
-  const { daemons, urls, admin } = await startWithAdmin(t)
+t.test('three nodes that require a sign-in', async t => {
+  const cluster = await startWithAdmin(t)
+  await t.test('a login on one node is valid on the others, even after the leader is killed', t =>
+    checkLoginOnAllNodes(t, cluster),
+  )
+  await t.test('a deactivated or signed-out user is refused by every node at once', t =>
+    checkRevocations(t, cluster),
+  )
+  await t.test('a lost admin password can be reset through the data directory of any node', t =>
+    checkPasswordReset(t, cluster),
+  )
+  const admin = await signIn(cluster.urls[0] as string, { ...ADMIN, password: NEW_PASSWORD })
+  // This comes last, because it leaves two nodes down.
+  await t.test('a node without a majority still serves local reads to a signed-in user', t =>
+    checkWithoutMajority(t, { ...cluster, admin }),
+  )
+})
+
+async function checkLoginOnAllNodes(
+  t: Test,
+  { daemons, urls, admin }: SignedInCluster,
+): Promise<void> {
   for (const url of urls) {
     t.equal((await call(url, NETWORKS)).status, 401, 'refused without a token')
     t.equal((await callAs('x.y.z', url, NETWORKS)).status, 401, 'refused with a forged token')
@@ -67,10 +91,11 @@ t.test('a login on one node is valid on the others, even after the leader is kil
   }
   const { body } = await callAs(admin, (others[0] as Daemon).url, '/api/v1/audit?limit=3')
   t.match(JSON.stringify(body), /"admin"/, 'the history names the user')
-})
+  leader.start()
+  await leader.ready()
+}
 
-t.test('a deactivated or signed-out user is refused by every node at once', async t => {
-  const { urls, admin } = await startWithAdmin(t)
+async function checkRevocations(t: Test, { urls, admin }: SignedInCluster): Promise<void> {
   const [first, ...others] = urls as [string, string, string]
   const id = await addAnna(first, admin)
   const setActive = async (is_active: boolean) => {
@@ -106,10 +131,28 @@ t.test('a deactivated or signed-out user is refused by every node at once', asyn
   }
   const { body } = await callAs(admin, first, NETWORKS)
   t.notMatch(JSON.stringify(body), '10.99.0.0', 'nothing was written')
-})
+}
 
-t.test('a node without a majority still serves local reads to a signed-in user', async t => {
-  const { daemons, admin } = await startWithAdmin(t)
+async function checkPasswordReset(
+  t: Test,
+  { daemons, urls, admin }: SignedInCluster,
+): Promise<void> {
+  const leader = await leaderAmong(daemons, { headers: bearer(admin) })
+  const follower = daemons.find(daemon => daemon !== leader) as Daemon
+  const file = join(dataDirectoryOf(follower), 'admin-password')
+  const password = NEW_PASSWORD
+  writeFileSync(file, password, { mode: 0o600 })
+  await until('the node has consumed the file', () => !existsSync(file))
+  await until('the new password works', () => signIn(urls[0] as string, { ...ADMIN, password }))
+  for (const url of urls) {
+    t.equal((await callAs(admin, url, NETWORKS)).status, 401, 'existing sessions have ended')
+    t.ok(await signIn(url, { ...ADMIN, password }))
+  }
+  await t.rejects(signIn(urls[0] as string, ADMIN), /answered 401/)
+  for (const daemon of daemons) t.notMatch(logOf(daemon), /a new one that is known|correct horse/)
+}
+
+async function checkWithoutMajority(t: Test, { daemons, admin }: SignedInCluster): Promise<void> {
   const leader = await leaderAmong(daemons, { headers: bearer(admin) })
   const [alone, other] = daemons.filter(daemon => daemon !== leader) as [Daemon, Daemon]
   const localRead = `${NETWORKS}?level=none`
@@ -121,49 +164,35 @@ t.test('a node without a majority still serves local reads to a signed-in user',
   t.equal(status, 503)
   t.match(JSON.stringify(body), /too-stale/)
   t.equal((await call(alone.url, '/livez')).status, 200)
-})
+}
 
-t.test('a generated admin password is printed once, by one node, and never logged', async t => {
-  const { directory, daemons, urls } = await startCluster(t, daemon => withLogin(daemon, null))
-  const outputs = () =>
-    readdirSync(directory)
-      .filter(name => name.endsWith('.out'))
-      .map(name => readFileSync(join(directory, name), 'utf8'))
-  const printedPasswords = () =>
-    outputs().flatMap(text =>
-      [...text.matchAll(/with the password (\w+)/g)].map(([, match]) => match),
-    )
-  await until('a password is printed', () => printedPasswords().length > 0)
-  for (const daemon of daemons) {
-    await daemon.end('SIGTERM')
-    daemon.start()
-    await daemon.ready()
-  }
-  const [password = '', ...more] = printedPasswords()
-  t.strictSame(more, [], 'it is not printed again after restarts')
-  t.match(password, /^\w{20}$/)
-  for (const url of urls) t.ok(await signIn(url, { username: 'admin', password }))
-  for (const daemon of daemons) {
-    const log = logOf(daemon)
-    t.ok(log.length > 0)
-    t.notMatch(log, password)
-    t.notMatch(log, /argon2id|eyJ/, 'no password hash or token is logged')
-  }
-})
-
-t.test('a lost admin password can be reset through the data directory of any node', async t => {
-  const { daemons, urls, admin } = await startWithAdmin(t)
-  const leader = await leaderAmong(daemons, { headers: bearer(admin) })
-  const follower = daemons.find(daemon => daemon !== leader) as Daemon
-  const file = join(dataDirectoryOf(follower), 'admin-password')
-  const password = 'a new one that is known'
-  writeFileSync(file, password, { mode: 0o600 })
-  await until('the node has consumed the file', () => !existsSync(file))
-  await until('the new password works', () => signIn(urls[0] as string, { ...ADMIN, password }))
-  for (const url of urls) {
-    t.equal((await callAs(admin, url, NETWORKS)).status, 401, 'existing sessions have ended')
-    t.ok(await signIn(url, { ...ADMIN, password }))
-  }
-  await t.rejects(signIn(urls[0] as string, ADMIN), /answered 401/)
-  for (const daemon of daemons) t.notMatch(logOf(daemon), /a new one that is known|correct horse/)
-})
+atFullDepth(t)?.test(
+  'a generated admin password is printed once, by one node, and never logged',
+  async t => {
+    const { directory, daemons, urls } = await startCluster(t, daemon => withLogin(daemon, null))
+    const outputs = () =>
+      readdirSync(directory)
+        .filter(name => name.endsWith('.out'))
+        .map(name => readFileSync(join(directory, name), 'utf8'))
+    const printedPasswords = () =>
+      outputs().flatMap(text =>
+        [...text.matchAll(/with the password (\w+)/g)].map(([, match]) => match),
+      )
+    await until('a password is printed', () => printedPasswords().length > 0)
+    for (const daemon of daemons) {
+      await daemon.end('SIGTERM')
+      daemon.start()
+      await daemon.ready()
+    }
+    const [password = '', ...more] = printedPasswords()
+    t.strictSame(more, [], 'it is not printed again after restarts')
+    t.match(password, /^\w{20}$/)
+    for (const url of urls) t.ok(await signIn(url, { username: 'admin', password }))
+    for (const daemon of daemons) {
+      const log = logOf(daemon)
+      t.ok(log.length > 0)
+      t.notMatch(log, password)
+      t.notMatch(log, /argon2id|eyJ/, 'no password hash or token is logged')
+    }
+  },
+)
