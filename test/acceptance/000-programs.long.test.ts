@@ -1,9 +1,10 @@
-// Runs the example programs of the /ipam specification (test/fixtures/document-000.md), each on a fresh three-node
-// cluster behind HAProxy: four workflows, the SDK class, and the webhook receiver with its signature check. Only URLs,
-// tokens and ports are replaced. Test titles start with the section number in the specification.
+// Runs the example programs of the /ipam specification (test/fixtures/document-000.md), each on a fresh cluster
+// behind HAProxy: four workflows, the SDK class, and the webhook receiver with its signature check. Only URLs, tokens
+// and ports are replaced. Test titles start with the section number in the specification.
 import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process'
 import { promisify } from 'node:util'
 import type { Test } from 'tap'
+import { isDeep } from '../support/depth.js'
 import { hasHaproxy } from '../support/haproxy.js'
 import { freePorts } from '../support/processes.js'
 import { t } from '../support/tap.js'
@@ -21,9 +22,12 @@ const skip =
     ? false
     : 'there is no Python with requests and Flask'
 
+/** In CI, 000-curl sends the specification's requests to three nodes. */
+const NODES = isDeep ? 3 : 1
+
 /** Starts a new, empty cluster. */
 async function freshWorld(t: Test): Promise<IpamTestClient> {
-  const { urls, adminToken } = await startSignedInCluster(t, 3, FAST_ALERTS_ENVIRONMENT)
+  const { urls, adminToken } = await startSignedInCluster(t, NODES, FAST_ALERTS_ENVIRONMENT)
   const baseUrl = hasHaproxy() ? await haproxyFor(t, urls) : (urls[0] ?? '')
   return new IpamTestClient(baseUrl, adminToken)
 }

@@ -2,6 +2,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
+import { atFullDepth } from '../support/depth.js'
 import { dataDirectoryOf, freePorts } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
@@ -110,7 +111,7 @@ const notified = {
   NSD: (zone: string) => new RegExp(`notify for ${zone}. from [\\d.]+ serial`),
 }
 
-t.test('secondaries follow a restore', { skip }, async t => {
+atFullDepth(t)?.test('secondaries follow a restore', { skip }, async t => {
   const [node] = await startDnsNodes(t, 1)
   const { url, daemon } = node
   const network_id = await createCorpZone(url)

@@ -3,6 +3,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
+import { atFullDepth } from '../support/depth.js'
 import { Daemon, freePorts } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { killOnTeardown, logOf, temporaryDirectory } from './cluster-of-three.js'
@@ -65,7 +66,7 @@ t.test('a node with a full disk exits with a clear message and loses no write', 
   t.equal(await daemon.end('SIGTERM'), 0)
 })
 
-t.test('an import interrupted by a full disk resumes where it stopped', async t => {
+atFullDepth(t)?.test('an import interrupted by a full disk resumes where it stopped', async t => {
   const started = await startOnDisk(t, IMPORT_DISK_BYTES)
   if (started === null) return
   const { daemon, url, disk } = started

@@ -2,11 +2,13 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readdirSync, readFileSync, rmSync, watch, writeFileSync } from 'node:fs'
+import { get } from 'node:https'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import type { Test } from 'tap'
 import { create } from '../dns/nodes.js'
 import { addKey } from '../dns/update/update-client.js'
+import { atFullDepth } from '../support/depth.js'
 import { Daemon, freePorts, ipamProgram } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { runPiped, Terminal } from '../support/terminal.js'
@@ -37,12 +39,20 @@ async function machine(t: Test) {
   const init = ['cluster', 'init', '--dir', dir, '--address', '127.0.0.1']
   init.push('--port', port, '--raft-port', raftPort)
   const login = ['login', '--server', `https://127.0.0.1:${port}`, '--user', 'admin']
-  const signIn = (password: string) =>
-    until('admin is signed in', async () => {
+  const isReady = async (): Promise<boolean> => {
+    const ca = readFileSync(environment.IPAM_CA)
+    const [response] = await once(get(`https://127.0.0.1:${port}/readyz`, { ca }), 'response')
+    return response.resume().statusCode === 200
+  }
+  const signIn = async (password: string): Promise<void> => {
+    // Polling with the command line would start a process for each try.
+    await until('the member is ready', isReady)
+    await until('admin is signed in', async () => {
       const { code, err } = await ipam(login, password)
       if (code !== 0) throw new Error(err)
       return true
     })
+  }
   const places = { home, dir, data, config, logFile, raftPort, otherPort }
   return { ...places, single, member, ipam, init, signIn }
 }
@@ -93,7 +103,7 @@ t.test('init founds a cluster, once', async t => {
   t.notOk(readdirSync(data).includes('state'), 'no second cluster was founded')
 })
 
-t.test('a single node keeps its data, its password and its webhook', async t => {
+atFullDepth(t)?.test('a single node keeps its data, its password and its webhook', async t => {
   const { single, member, ipam, init, signIn, home, dir, data, config, logFile } = await machine(t)
   const receiver = await new WebhookReceiver().open()
   t.teardown(() => receiver.close())

@@ -7,6 +7,7 @@ import { joinNonce } from '../../src/cli/local/join-nonce.js'
 import { requestJoin } from '../../src/cli/local/join-request.js'
 import { type Api, Client } from '../../src/client/index.js'
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
+import { atFullDepth } from '../support/depth.js'
 import { Daemon, freePorts } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import {
@@ -242,7 +243,7 @@ t.test('after Ctrl-C in the middle, the same command gets the same id', async t 
   await untilMembers('1 2 3')
 })
 
-t.test("a single node's work is not given up for a cluster", async t => {
+atFullDepth(t)?.test("a single node's work is not given up for a cluster", async t => {
   const single = newMachine('single')
   const data = join(single.directory, 'data')
   const url = `http://127.0.0.1:${single.port}`
@@ -261,57 +262,66 @@ t.test("a single node's work is not given up for a cluster", async t => {
   await daemon.end('SIGKILL')
 })
 
-t.test('when the leader is killed in the middle, another member finishes', async t => {
-  await admin.call({ method: 'POST', path: '/api/v1/cluster/transfer', body: { node_id: 1 } })
-  const { token, id } = await invite()
-  const port = nextPort()
-  const breakWay = await loseAdmission(port, first)
-  const running = joinFrom(fourth, [leadingTo(token, port)])
-  await until('the invitation is used', async () => (await invitation(id))?.state === 'used')
-  await first.daemon.end('SIGKILL')
-  breakWay()
-  t.match(await running, { code: 0, text: /is node 4 / })
-  await untilMembers('1 2 3 (4)')
-  await admin.call({ method: 'DELETE', path: `${INVITATIONS}/{id}`, params: { id } })
-  await untilMembers('1 2 3')
-})
+atFullDepth(t)?.test(
+  'when the leader is killed in the middle, another member finishes',
+  async t => {
+    await admin.call({ method: 'POST', path: '/api/v1/cluster/transfer', body: { node_id: 1 } })
+    const { token, id } = await invite()
+    const port = nextPort()
+    const breakWay = await loseAdmission(port, first)
+    const running = joinFrom(fourth, [leadingTo(token, port)])
+    await until('the invitation is used', async () => (await invitation(id))?.state === 'used')
+    await first.daemon.end('SIGKILL')
+    breakWay()
+    t.match(await running, { code: 0, text: /is node 4 / })
+    await untilMembers('1 2 3 (4)')
+    await admin.call({ method: 'DELETE', path: `${INVITATIONS}/{id}`, params: { id } })
+    await untilMembers('1 2 3')
+  },
+)
 
-t.test('node 1 with its disk wiped founds nothing, and is replaced on its machine', async t => {
-  rmSync(join(first.directory, 'data'), { recursive: true })
-  t.match(await ipam(home, ['cluster', 'init', ...first.flags]), {
-    code: 1,
-    text: /second cluster would hand out the same addresses.*invite --replace 1/s,
-  })
-  t.match(await joinFrom(first, [(await invite()).token]), {
-    code: 1,
-    text: /belongs to node 1.*invite --replace 1/,
-  })
-  const line = await succeed('cluster', 'invite', '--replace', '1', ...asAdmin)
-  tokens.push(line.trim().replace('ipam cluster join ', ''))
-  t.match(await joinFrom(first, [], { stdin: line }), {
-    code: 0,
-    text: /is node 5 .*takes the place of node 1/s,
-  })
-  first.daemon.start()
-  t.ok(await voteOf(first, line))
-  t.equal(await members(), '2 3 5')
-})
+atFullDepth(t)?.test(
+  'node 1 with its disk wiped founds nothing, and is replaced on its machine',
+  async t => {
+    rmSync(join(first.directory, 'data'), { recursive: true })
+    t.match(await ipam(home, ['cluster', 'init', ...first.flags]), {
+      code: 1,
+      text: /second cluster would hand out the same addresses.*invite --replace 1/s,
+    })
+    t.match(await joinFrom(first, [(await invite()).token]), {
+      code: 1,
+      text: /belongs to node 1.*invite --replace 1/,
+    })
+    const line = await succeed('cluster', 'invite', '--replace', '1', ...asAdmin)
+    tokens.push(line.trim().replace('ipam cluster join ', ''))
+    t.match(await joinFrom(first, [], { stdin: line }), {
+      code: 0,
+      text: /is node 5 .*takes the place of node 1/s,
+    })
+    first.daemon.start()
+    t.ok(await voteOf(first, line))
+    t.equal(await members(), '2 3 5')
+  },
+)
 
-t.test('after its hour a token is refused, and a member that never came is cancelled', async t => {
-  const [late, used] = [await invite(), await invite()]
-  t.match(await joinFrom(fourth, [used.token]), { code: 0, text: /is node 6 / })
-  // A running cluster would follow its clocks only after a minute.
-  const running = [first, second, third].map(machine => machine.daemon)
-  await Promise.all(running.map(daemon => daemon.end('SIGKILL')))
-  const shiftMs = 2 * HOUR_MS
-  clock.shift(shiftMs)
-  for (const daemon of running) daemon.start()
-  await untilMembers('2 3 5')
-  t.match(await joinFrom(fourth, [late.token], { nodeArgs: shiftedClockArgs(shiftMs) }), {
-    code: 1,
-    text: /has expired.*ipam cluster invite/,
-  })
-})
+atFullDepth(t)?.test(
+  'after its hour a token is refused, and a member that never came is cancelled',
+  async t => {
+    const [late, used] = [await invite(), await invite()]
+    t.match(await joinFrom(fourth, [used.token]), { code: 0, text: /is node 6 / })
+    // A running cluster would follow its clocks only after a minute.
+    const running = [first, second, third].map(machine => machine.daemon)
+    await Promise.all(running.map(daemon => daemon.end('SIGKILL')))
+    const shiftMs = 2 * HOUR_MS
+    clock.shift(shiftMs)
+    for (const daemon of running) daemon.start()
+    await untilMembers('2 3 5')
+    t.match(await joinFrom(fourth, [late.token], { nodeArgs: shiftedClockArgs(shiftMs) }), {
+      code: 1,
+      text: /has expired.*ipam cluster invite/,
+    })
+  },
+)
 
 t.test('neither secret, key nor token is in a log, the history or a backup', async t => {
   const read = (name: string) => readFileSync(join(second.directory, name), 'utf8').trim()

@@ -1,6 +1,7 @@
 // Runs the commands of the tutorial, the README and the planning guides as written, and compares what they print with the answers shown.
 import { join } from 'node:path'
 import type { Test } from 'tap'
+import { atFullDepth } from '../support/depth.js'
 import { claimPort } from '../support/port-claims.js'
 import { Daemon, freePorts, projectRoot } from '../support/processes.js'
 import { t } from '../support/tap.js'
@@ -14,8 +15,7 @@ import { runBash } from './workflow.js'
 const TUTORIAL_PORT = 8081
 
 /** The pages of one group build on each other, so they run in this order on one node. */
-const PAGE_GROUPS: readonly (readonly string[])[] = [
-  ['README.md'],
+const GUIDE_GROUPS: readonly (readonly string[])[] = [
   ['networks', 'hosts', 'vlans', 'tags', 'nat', 'vrfs'].map(name => `docs/use/${name}.md`),
   ['docs/use/sites.md'],
 ]
@@ -43,8 +43,12 @@ t.test('the tutorial gives the answers it shows', async t => {
   await cluster.interrupt()
 })
 
-for (const pages of PAGE_GROUPS)
-  t.test(`the examples of ${pages.join(', ')} give the answers shown`, t => checkPages(t, pages))
+t.test('the examples of README.md give the answers shown', t => checkPages(t, ['README.md']))
+
+for (const pages of GUIDE_GROUPS)
+  atFullDepth(t)?.test(`the examples of ${pages.join(', ')} give the answers shown`, t =>
+    checkPages(t, pages),
+  )
 
 async function checkPages(t: Test, pages: readonly string[]): Promise<void> {
   const directory = temporaryDirectory(t)

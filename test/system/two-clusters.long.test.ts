@@ -3,6 +3,7 @@ import { Resolver } from 'node:dns/promises'
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
+import { atFullDepth } from '../support/depth.js'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { logOf, startCluster } from './cluster-of-three.js'
@@ -95,48 +96,51 @@ t.test('lost nodes that come back after a recovery serve nothing, until it is li
   await named(one, 'two-clusters', [3])
 })
 
-t.test('neither a recovery by mistake nor a restore stops the old cluster', async t => {
-  const { daemons, directory } = await startCluster(t)
-  const nodes = daemons as Three
-  const [one, two, three] = nodes
-  const request = { network_id: (await createNetwork(three.url, '10.0.0.0/24')).id }
-  await three.end('SIGTERM')
-  t.match(await offline('recover', three, '--yes'), {
-    code: 1,
-    text: /node 1 at \S+ and node 2 at \S+ still answer, so nothing was changed.*--force/,
-  })
-  t.match(await offline('recover', three, '--yes', '--force', '--confirm-data'), { code: 0 })
-  await start(three)
-  await bothSidesSay(t, nodes, /was recovered from this one/)
-  await until('node 1 has met it', async () =>
-    /^ipam_other_cluster_nodes 1$/m.test(await textOf(one, '/metrics')),
-  )
+atFullDepth(t)?.test(
+  'neither a recovery by mistake nor a restore stops the old cluster',
+  async t => {
+    const { daemons, directory } = await startCluster(t)
+    const nodes = daemons as Three
+    const [one, two, three] = nodes
+    const request = { network_id: (await createNetwork(three.url, '10.0.0.0/24')).id }
+    await three.end('SIGTERM')
+    t.match(await offline('recover', three, '--yes'), {
+      code: 1,
+      text: /node 1 at \S+ and node 2 at \S+ still answer, so nothing was changed.*--force/,
+    })
+    t.match(await offline('recover', three, '--yes', '--force', '--confirm-data'), { code: 0 })
+    await start(three)
+    await bothSidesSay(t, nodes, /was recovered from this one/)
+    await until('node 1 has met it', async () =>
+      /^ipam_other_cluster_nodes 1$/m.test(await textOf(one, '/metrics')),
+    )
 
-  await kill(two)
-  await until('node 1 has no leader', async () => {
-    const { headers } = await fetch(`${one.url}/livez`)
-    return headers.get('ipam-leader') === '0'
-  })
-  await start(two)
-  t.match(await allocate(two.url, request), { ip: '10.0.0.1' }, 'a restart does not stop them')
+    await kill(two)
+    await until('node 1 has no leader', async () => {
+      const { headers } = await fetch(`${one.url}/livez`)
+      return headers.get('ipam-leader') === '0'
+    })
+    await start(two)
+    t.match(await allocate(two.url, request), { ip: '10.0.0.1' }, 'a restart does not stop them')
 
-  await until('both have noted the recovered cluster', () => [one, two].every(hasNotedRecovery))
-  await kill(...nodes)
-  await start(three)
-  await start(one, two)
-  await named(one, 'two-clusters', [3])
-  t.match(await call(one.url, '/api/v1/allocations'), { status: 200 }, 'nor does a power cut')
+    await until('both have noted the recovered cluster', () => [one, two].every(hasNotedRecovery))
+    await kill(...nodes)
+    await start(three)
+    await start(one, two)
+    await named(one, 'two-clusters', [3])
+    t.match(await call(one.url, '/api/v1/allocations'), { status: 200 }, 'nor does a power cut')
 
-  const backup = join(directory, 'the.backup')
-  t.match(await runIpam('backup', backup, '--no-check', '--server', one.url), { code: 0 })
-  await kill(...nodes)
-  rmSync(dataDirectoryOf(three), { recursive: true })
-  const flags = ['--data-dir', dataDirectoryOf(three), '--node-id', '3']
-  t.match(await runIpam('restore', backup, '--confirm-data', ...flags), { code: 0 })
-  await start(three)
-  // Without a write, the restored node would yield to the old cluster.
-  await allocate(three.url, request)
-  await start(one, two)
-  t.match(await allocate(one.url, request), { ip: '10.0.0.2' })
-  await bothSidesSay(t, nodes, /as after a restore/)
-})
+    const backup = join(directory, 'the.backup')
+    t.match(await runIpam('backup', backup, '--no-check', '--server', one.url), { code: 0 })
+    await kill(...nodes)
+    rmSync(dataDirectoryOf(three), { recursive: true })
+    const flags = ['--data-dir', dataDirectoryOf(three), '--node-id', '3']
+    t.match(await runIpam('restore', backup, '--confirm-data', ...flags), { code: 0 })
+    await start(three)
+    // Without a write, the restored node would yield to the old cluster.
+    await allocate(three.url, request)
+    await start(one, two)
+    t.match(await allocate(one.url, request), { ip: '10.0.0.2' })
+    await bothSidesSay(t, nodes, /as after a restore/)
+  },
+)

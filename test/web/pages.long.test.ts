@@ -1,6 +1,7 @@
 // Checks the console's pages other than the network pages for accessibility (axe), keyboard access, and use of only
 // documented endpoints.
 import type { Page } from 'playwright-core'
+import { atFullDepth, isDeep } from '../support/depth.js'
 import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
 import { CalledEndpoints } from './endpoints.js'
@@ -46,7 +47,7 @@ t.test('all pages other than the network pages', { skip: noBrowser }, async t =>
   const allPaths = [...paths, `places/DE/${region_id}`, `shared/${share_token}`]
   // Records the endpoints that the pages call.
   const endpoints = new CalledEndpoints()
-  for (const colorScheme of ['light', 'dark']) {
+  for (const colorScheme of isDeep ? ['light', 'dark'] : ['light']) {
     await t.test(`axe finds no serious violations, ${colorScheme}`, async t => {
       const page = await world.openAs(t, 'admin', 'pools', { colorScheme })
       endpoints.recordRequests(page.context())
@@ -57,7 +58,7 @@ t.test('all pages other than the network pages', { skip: noBrowser }, async t =>
     })
   }
 
-  await t.test('every control is reachable with Tab and shows its focus', async t => {
+  await atFullDepth(t)?.test('every control is reachable with Tab and shows its focus', async t => {
     const page = await world.openAs(t, 'admin', 'pools')
     for (const path of allPaths) {
       await navigate(page, path)

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Test } from 'tap'
 import { currentDatabasePath } from '../../../src/store/directory-layout.js'
 import { fetchBackup } from '../../support/backup-key.js'
+import { atFullDepth } from '../../support/depth.js'
 import { Daemon, dataDirectoryOf, freePorts, makeCluster } from '../../support/processes.js'
 import { t } from '../../support/tap.js'
 import { killOnTeardown, prepareJoiningNode, temporaryDirectory } from '../cluster-of-three.js'
@@ -96,7 +97,7 @@ t.test('a standalone node', { skip }, async t => {
   t.same(watch.takeSyncedFiles(), [])
 })
 
-t.test('a cluster whose new member installs a snapshot', { skip }, async t => {
+atFullDepth(t)?.test('a cluster whose new member installs a snapshot', { skip }, async t => {
   const directory = temporaryDirectory(t)
   const watch = new SyncWatch(directory)
   const environment = { ...watch.environment, ...SHORT_RAFT_LOG }
