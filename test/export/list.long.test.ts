@@ -4,6 +4,7 @@ import type { Test } from 'tap'
 import { type Cidr, networkRange, parseCidr } from '../../src/ledger/index.js'
 import { type Ask, inDefault, listed, startScoped } from '../http/access/scoped.js'
 import { PASSWORD } from '../http/subnet/office.js'
+import { cases } from '../support/depth.js'
 import { t } from '../support/tap.js'
 
 const LIST = 'export?format=list'
@@ -257,5 +258,7 @@ t.test('a list covers exactly the selected addresses', async t => {
     return listed.join() === expected.join()
   })
   const plugins = [fc.defaultReporter({ includeErrorInReport: true })]
-  await t.resolves(fc.assert(property, { numRuns: 25, seed: 1, noDefaultPlugins: true, plugins }))
+  await t.resolves(
+    fc.assert(property, { numRuns: cases(25), seed: 1, noDefaultPlugins: true, plugins }),
+  )
 })

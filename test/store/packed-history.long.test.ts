@@ -14,13 +14,14 @@ import {
   serializeChange,
 } from '../../src/store/tables/change-encoding.js'
 import { ChangeLines, type ChangeRaw } from '../../src/store/tables/change-lines.js'
+import { cases } from '../support/depth.js'
 import { changeRow } from '../support/ledger-rows-samples.js'
 import { seededRandom } from '../support/seeded-random.js'
 import { t } from '../support/tap.js'
 import { silentLog, temporaryDirectory, unpackHistory } from './support.js'
 
 const CACHE_BYTES = 1 << 20
-const SEEDS = 5
+const SEEDS = cases(5)
 const STEPS = 120
 
 type Listed = ChangeRaw & { readonly change: Change }

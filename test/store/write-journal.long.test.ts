@@ -4,6 +4,7 @@ import type { Test } from 'tap'
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { connect } from '../../src/store/open.js'
 import { WriteJournal } from '../../src/store/write-journal.js'
+import { isDeep } from '../support/depth.js'
 import { goldenLogs, readGoldenLog } from '../support/golden-log.js'
 import { plantBug } from '../support/planted-bug.js'
 import { t } from '../support/tap.js'
@@ -46,7 +47,8 @@ async function replay(
   return { hash, refused, thrownCount: throws.size }
 }
 
-for (const number of goldenLogs)
+// The logs are only workloads here, and golden-log.long.test.ts replays each of them in CI.
+for (const number of isDeep ? goldenLogs : goldenLogs.slice(-1))
   t.test(`planted throws leave equal states whatever the batches, in log ${number}`, async t => {
     const entries = readGoldenLog(number).entries.slice(0, ENTRIES_MAX)
     const unharmed = await replay(t, entries, 64, 0)

@@ -4,6 +4,7 @@ import type { Test } from 'tap'
 import type { Change, Cidr, Command } from '../../../src/ledger/index.js'
 import { networkRange, parseAddress, parseCidr } from '../../../src/ledger/index.js'
 import type { ChangeQuery, ChangeRow, DayCount, Store } from '../../../src/store/index.js'
+import { atFullDepth } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
 import {
   allocateBlock,
@@ -109,6 +110,9 @@ async function check(
 }
 
 for (const where of ['on disk', 'in memory']) {
+  // The same queries run in both places, so CI shows only the first test on disk, where each starts a thread.
+  const further = where === 'on disk' ? atFullDepth(t) : t
+
   t.test(`history ${where} is searched by each filter, and by several at once`, async t => {
     const store = await openStore(t, where === 'on disk' ? temporaryDirectory(t) : ':memory:')
     fill(store)
@@ -140,7 +144,7 @@ for (const where of ['on disk', 'in memory']) {
     )
   })
 
-  t.test(`history ${where} is searched by date, even across clock corrections`, async t => {
+  further?.test(`history ${where} is searched by date, even across clock corrections`, async t => {
     const store = await openStore(t, where === 'on disk' ? temporaryDirectory(t) : ':memory:')
     const entries = new EntryMaker()
     store.apply(setup.map(command => entries.command(command)))
@@ -172,22 +176,25 @@ for (const where of ['on disk', 'in memory']) {
         })
   })
 
-  t.test(`the history of an address ${where} has all allocations that covered it`, async t => {
-    const store = await openStore(t, where === 'on disk' ? temporaryDirectory(t) : ':memory:')
-    fill(store)
-    for (const text of ['10.1.0.1', '10.1.0.200', '10.2.0.0', '10.2.0.9', '2001:db8::2', '::1']) {
-      const address = parseAddress(text)
-      await check(t, store, { address }, change => covers(change, text))
-      await check(
-        t,
-        store,
-        { address, actions: ['allocation.created'] },
-        change => covers(change, text) && change.action === 'allocation.created',
-      )
-    }
-  })
+  further?.test(
+    `the history of an address ${where} has all allocations that covered it`,
+    async t => {
+      const store = await openStore(t, where === 'on disk' ? temporaryDirectory(t) : ':memory:')
+      fill(store)
+      for (const text of ['10.1.0.1', '10.1.0.200', '10.2.0.0', '10.2.0.9', '2001:db8::2', '::1']) {
+        const address = parseAddress(text)
+        await check(t, store, { address }, change => covers(change, text))
+        await check(
+          t,
+          store,
+          { address, actions: ['allocation.created'] },
+          change => covers(change, text) && change.action === 'allocation.created',
+        )
+      }
+    },
+  )
 
-  t.test(`the history of a CIDR ${where} has all allocations that start in it`, async t => {
+  further?.test(`the history of a CIDR ${where} has all allocations that start in it`, async t => {
     const store = await openStore(t, where === 'on disk' ? temporaryDirectory(t) : ':memory:')
     fill(store)
     for (const text of ['10.1.0.0/24', '10.1.0.0/28', '10.2.0.0/16', '2001:db8::/64', '::/0']) {
@@ -201,7 +208,7 @@ for (const where of ['on disk', 'in memory']) {
     }
   })
 
-  t.test(`daily counts ${where} give allocations and releases per network`, async t => {
+  further?.test(`daily counts ${where} give allocations and releases per network`, async t => {
     const store = await openStore(t, where === 'on disk' ? temporaryDirectory(t) : ':memory:')
     fill(store)
     const counted = countDays(allChanges(store))

@@ -5,6 +5,7 @@ import type { PlacementStrategy } from '../../../../src/ledger/core/entities.js'
 import type { EndedClaim } from '../../../../src/ledger/space/free-space/block-choice.js'
 import { FreeSpace } from '../../../../src/ledger/space/free-space/free-space.js'
 import { makeBlockChoice } from '../../../../src/ledger/space/free-space/make-block-choice.js'
+import { isDeep } from '../../../support/depth.js'
 import { t } from '../../../support/tap.js'
 import { seededRandom } from './seeded-random.js'
 
@@ -50,6 +51,8 @@ const costs = {
 
 for (const [family, base] of Object.entries(BASES)) {
   for (const strategy of ['best', 'least_recently_released'] as const) {
+    // CI has each strategy and each family once.
+    if (!isDeep && (family === 'IPv4') !== (strategy === 'best')) continue
     t.test(`${strategy}, ${family}: choices match the array over thousands of steps`, async t => {
       const range = { first: base, last: base + BigInt(SIZE) - 1n }
       const space = new FreeSpace(range)

@@ -2,6 +2,7 @@
 
 import { FreeSpace } from '../../../../src/ledger/space/free-space/free-space.js'
 import { IntervalTreeBuilder } from '../../../../src/ledger/space/free-space/interval-tree-builder.js'
+import { isDeep } from '../../../support/depth.js'
 import { t } from '../../../support/tap.js'
 import { checkTree } from './check-tree.js'
 import { FreeSpaceModel, type Range } from './model.js'
@@ -49,7 +50,8 @@ function firstMismatch(space: FreeSpace, model: FreeSpaceModel): string | null {
   return null
 }
 
-for (const range of ranges) {
+// CI takes the narrowest and the widest keys.
+for (const range of isDeep ? ranges : ranges.toSpliced(1, 2)) {
   t.test(`thousands of intervals from ${range.first.toString(16)} match the model`, async t => {
     const { space, tree } = openWithTree(range)
     const model = new FreeSpaceModel(range)
