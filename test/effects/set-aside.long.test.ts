@@ -12,14 +12,21 @@ import { allocateBlock, allocateNumber, createNumberPool, createPool } from '../
 import { allocate, GatewayCluster } from '../support/gateway-cluster.js'
 import { plantBug } from '../support/planted-bug.js'
 import { t } from '../support/tap.js'
+import { slowMainTimers } from './cluster/long-ticks.js'
 
 const FOR_EVER = { keptMs: 2 ** 40, rowsMax: 1_000_000 }
 
 /** One node with its jobs. */
 async function leaderWithJobs(t: Test) {
-  const cluster = new GatewayCluster({ nodeIds: [1] })
+  // The tests wait for minutes, which long ticks make cheap.
+  const cluster = new GatewayCluster({
+    nodeIds: [1],
+    driver: { tickMs: 500, stallTicksMax: 2 },
+    core: { heartbeatTicks: 1, electionTicks: 4 },
+  })
   const { networkId } = await cluster.begin()
   const node = cluster.node(1)
+  slowMainTimers(node.mainThread, 500)
   const { gateway, driver, process: clock, store } = node
   const { reads } = store
   const onWake = jobWakeups(store, driver)

@@ -3,6 +3,7 @@
 // error. `allocationOf` throws unless the command made an allocation, so it also serves as an assertion.
 
 import { GatewayError } from '../../src/gateway/index.js'
+import { COARSE_TICKS } from '../effects/cluster/long-ticks.js'
 import {
   allocate,
   allocationOf,
@@ -33,7 +34,7 @@ function hostnames(node: GatewayNode): (string | null)[] {
 t.test(
   'a command that finds no leader before its deadline fails, and is never applied later',
   async t => {
-    const cluster = new GatewayCluster()
+    const cluster = new GatewayCluster(COARSE_TICKS)
     const { networkId, leader, follower, other } = await begin(cluster)
     await leader.crash()
     await other.crash()
@@ -55,7 +56,7 @@ t.test(
 t.test(
   'forwarded, then cut off: the outcome is unknown, and the command may be applied',
   async t => {
-    const cluster = new GatewayCluster()
+    const cluster = new GatewayCluster(COARSE_TICKS)
     const { networkId, leader, follower } = await begin(cluster)
     cluster.network.cut(leader.nodeId, follower.nodeId)
     const submit = follower.submit(allocate(networkId, 'happened'), { timeoutMs: 200 })
@@ -68,7 +69,7 @@ t.test(
 )
 
 t.test('forwarded, then cut off: the outcome is unknown, and the command may be lost', async t => {
-  const cluster = new GatewayCluster()
+  const cluster = new GatewayCluster(COARSE_TICKS)
   const { networkId, follower } = await begin(cluster)
   cluster.network.isolate(follower.nodeId)
   const submit = follower.submit(allocate(networkId, 'lost'), { timeoutMs: 200 })
@@ -81,7 +82,7 @@ t.test('forwarded, then cut off: the outcome is unknown, and the command may be 
 t.test(
   'appended by an isolated leader: the outcome is unknown, and the next leader overwrites it',
   async t => {
-    const cluster = new GatewayCluster()
+    const cluster = new GatewayCluster(COARSE_TICKS)
     const { networkId, leader, follower } = await begin(cluster)
     cluster.network.isolate(leader.nodeId)
     const submit = leader.submit(allocate(networkId, 'lost'), { timeoutMs: 200 })
@@ -95,7 +96,7 @@ t.test(
 )
 
 t.test('a retry with the same key after an unknown outcome yields one allocation', async t => {
-  const cluster = new GatewayCluster()
+  const cluster = new GatewayCluster(COARSE_TICKS)
   const { networkId, leader, follower, other } = await begin(cluster)
   const idempotency = { scopeHash: 'key-1', requestHash: 'body' }
   cluster.network.cut(leader.nodeId, follower.nodeId)
@@ -115,7 +116,7 @@ t.test('a retry with the same key after an unknown outcome yields one allocation
 })
 
 t.test('a command that timed out in a paused process is not sent afterwards', async t => {
-  const cluster = new GatewayCluster()
+  const cluster = new GatewayCluster(COARSE_TICKS)
   const { networkId, follower } = await begin(cluster)
   const submit = watch(follower.submit(allocate(networkId, 'too-late'), { timeoutMs: 100 }))
   follower.process.pause()
@@ -202,7 +203,7 @@ t.test(
 t.test(
   'closing fails all pending requests, with an unknown outcome if they were forwarded',
   async t => {
-    const cluster = new GatewayCluster()
+    const cluster = new GatewayCluster(COARSE_TICKS)
     const { networkId, leader, follower, other } = await begin(cluster)
     const forwarded = watch(follower.submit(allocate(networkId, 'handed')))
     await cluster.clock.run(0)
@@ -221,7 +222,7 @@ t.test(
 )
 
 t.test('an unavailable node refuses new requests and finishes those it accepted', async t => {
-  const cluster = new GatewayCluster()
+  const cluster = new GatewayCluster(COARSE_TICKS)
   const { networkId, follower } = await begin(cluster)
   for (const availability of ['waiting', 'stopping'] as const) {
     const before = follower.submit(allocate(networkId, `before-${availability}`))
@@ -240,7 +241,7 @@ t.test('an unavailable node refuses new requests and finishes those it accepted'
 t.test(
   'a removed node fails its pending requests, since no more entries will reach it',
   async t => {
-    const cluster = new GatewayCluster()
+    const cluster = new GatewayCluster(COARSE_TICKS)
     const { networkId, follower } = await begin(cluster)
     const unsent = follower.submit(allocate(networkId, 'unsent'))
     follower.gateway.setAvailability('removed')
@@ -258,7 +259,7 @@ t.test(
 t.test(
   'a malformed command, which would be unreadable in the log, fails only for its caller',
   async t => {
-    const cluster = new GatewayCluster()
+    const cluster = new GatewayCluster(COARSE_TICKS)
     const { follower } = await begin(cluster)
     const unreadable = follower.submit({
       ...createNetwork('10.1.0.0/24'),

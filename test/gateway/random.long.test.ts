@@ -1,13 +1,20 @@
 // Runs a cluster under random faults. No address may be allocated twice, no acknowledged write may be lost, and no
 // refused request may take effect. A scenario's `findings` are the violations.
-// CI runs 8 seeds. More: SEEDS=500 node --import tsx test/gateway/random.long.test.ts; one: SEED=17.
+// Full depth runs 8 seeds. More: SEEDS=500 node --import tsx test/gateway/random.long.test.ts; one: SEED=17.
+import { isDeep } from '../support/depth.js'
 import { t } from '../support/tap.js'
 import { Scenario } from './scenario.js'
 
-const SEEDS_IN_CI = 8
-const { SEED, SEEDS = SEEDS_IN_CI } = process.env
-const seeds =
-  SEED === undefined ? Array.from({ length: Number(SEEDS) }, (_, at) => at + 1) : [Number(SEED)]
+const { SEED, SEEDS } = process.env
+
+function chosenSeeds(): number[] {
+  if (SEED !== undefined) return [Number(SEED)]
+  // This seed has lost frames, long delays and a low limit of uncommitted commands.
+  if (SEEDS === undefined && !isDeep) return [6]
+  return Array.from({ length: Number(SEEDS ?? 8) }, (_, at) => at + 1)
+}
+
+const seeds = chosenSeeds()
 
 const totals: Record<string, number> = {}
 
@@ -26,6 +33,6 @@ for (const seed of seeds) {
 
 t.test('each counted case occurs at least once per seed, on average', async t => {
   t.comment(JSON.stringify(totals))
-  if (SEED !== undefined) return
+  if (seeds.length === 1) return
   for (const [what, count] of Object.entries(totals)) t.ok(count >= seeds.length, what)
 })

@@ -16,14 +16,14 @@ const OPTIONS = {
   gateway: { resendMs: 200 },
 }
 
-/** Allocates continuously through a node until `running` is set to false. */
+/** Allocates continuously through a node until `running` is set to false, at most once in `everyMs`. */
 function keepWriting(cluster: GatewayCluster, networkId: number, through: () => GatewayNode) {
-  const counts = { done: 0, failed: 0, running: true }
+  const counts = { done: 0, failed: 0, running: true, everyMs: 2 }
   const write = () => {
     if (!counts.running) return
     const watched = watch(through().submit(allocate(networkId, `host-${counts.done}`)))
     const poll = () => {
-      if (watched.ending === null) cluster.clock.at(2, poll)
+      if (watched.ending === null) cluster.clock.at(counts.everyMs, poll)
       else {
         if ('value' in watched.ending) counts.done += 1
         else counts.failed += 1
@@ -198,6 +198,8 @@ t.test('a follower without disk space refuses the snapshot, and the leader backs
   follower.diskFullError = new Error(
     'There is no room for the snapshot: 3 bytes are needed, and 2 are free.',
   )
+  // This still compacts the log between the tries, and a minute at full speed would be 12,000 writes.
+  writing.everyMs = 200
   await follower.start()
   await cluster.clock.run(60_000)
   const logLines = (node: GatewayNode, message: string) =>

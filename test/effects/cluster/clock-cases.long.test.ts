@@ -1,6 +1,7 @@
 // What happens to leases and timestamps when wall clocks are wrong, or after a "standstill" (all nodes were off).
 // `world.clusterTimeErrorMs()` is cluster time minus true time. `world.msUntilReleased(lease)` runs the cluster until the lease is
 // released, and returns how long that took. `world.standstill(offMs, errorMs)` restarts with clocks wrong by `errorMs`.
+import { isDeep } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
 import { ClockWorld, DAY_MS, HOUR_MS, MINUTE_MS, YEAR_MS } from './clock-world.js'
 
@@ -11,6 +12,7 @@ const isAbout = (actualMs: number, expectedMs: number) =>
 for (const nodeCount of [1, 3])
   t.test(`clocks that are wrong for 40 seconds are ignored, ${nodeCount} nodes`, async t => {
     for (const errorMs of [10 * YEAR_MS, -3 * DAY_MS]) {
+      if (!isDeep && nodeCount === 3 && errorMs < 0) continue
       const world = await ClockWorld.begin(nodeCount)
       const lease = await world.createLease(HOUR_MS)
       world.setClockError(errorMs, nodeCount === 3 ? [1, 2] : [])
@@ -132,10 +134,10 @@ t.test('a start with clocks ahead, not corrected within the hour: leases end ear
   await world.shutDownFor(HOUR_MS, 200 * DAY_MS)
   t.ok(isAbout(await world.msUntilReleased(lease), HOUR_MS))
   const yearsAhead = await ClockWorld.begin()
-  const kept = await yearsAhead.createLease(DAY_MS)
+  const kept = await yearsAhead.createLease(3 * HOUR_MS)
   await yearsAhead.shutDownFor(HOUR_MS, 3 * YEAR_MS)
   t.ok(
-    isAbout(await yearsAhead.msUntilReleased(kept), DAY_MS),
+    isAbout(await yearsAhead.msUntilReleased(kept), 3 * HOUR_MS),
     'but not when they are ahead by more than a year',
   )
 })
@@ -150,12 +152,12 @@ t.test(
     await world.shutDownFor(MINUTE_MS)
     t.ok(isAbout(await world.msUntilReleased(lease), HOUR_MS))
     const brieflyBehind = await ClockWorld.begin()
-    const kept = await brieflyBehind.createLease(DAY_MS)
+    const kept = await brieflyBehind.createLease(3 * HOUR_MS)
     brieflyBehind.setClockError(-20 * DAY_MS)
     await brieflyBehind.run(30 * MINUTE_MS)
     await brieflyBehind.shutDownFor(MINUTE_MS)
     t.ok(
-      isAbout(await brieflyBehind.msUntilReleased(kept), DAY_MS - 30 * MINUTE_MS),
+      isAbout(await brieflyBehind.msUntilReleased(kept), 2.5 * HOUR_MS),
       'but not if they were behind for less than an hour',
     )
   },
@@ -173,7 +175,7 @@ t.test(
   'a start after a night off, with the clock in 1970 until the time server answers',
   async t => {
     const world = await ClockWorld.begin()
-    const lease = await world.createLease(12 * HOUR_MS)
+    const lease = await world.createLease(3 * HOUR_MS)
     await world.shutDownFor(10 * HOUR_MS, -56 * YEAR_MS)
     t.ok(
       Math.abs((await world.clusterTimeErrorMs()) + 10 * HOUR_MS) < MINUTE_MS,
@@ -183,7 +185,7 @@ t.test(
     await world.run(2 * MINUTE_MS)
     t.ok(Math.abs(await world.clusterTimeErrorMs()) < MINUTE_MS, 'and is right after a minute')
     t.ok(
-      isAbout(await world.msUntilReleased(lease), 12 * HOUR_MS),
+      isAbout(await world.msUntilReleased(lease), 3 * HOUR_MS),
       'the lease is extended by the night',
     )
   },

@@ -16,6 +16,7 @@ import {
 import { CLOCK_STEP_MS } from '../../../src/raft/index.js'
 import { allocationOf, GatewayCluster, type GatewayNode } from '../../support/gateway-cluster.js'
 import { SIM_EPOCH_MS } from '../../support/sim-clock.js'
+import { slowMainTimers } from './long-ticks.js'
 
 export const MINUTE_MS = 60_000
 export const HOUR_MS = 60 * MINUTE_MS
@@ -38,7 +39,8 @@ export class ClockWorld {
   private constructor(nodeCount: number) {
     this.cluster = new GatewayCluster({
       nodeIds: Array.from({ length: nodeCount }, (_, at) => at + 1),
-      driver: { tickMs: 2_000, stallTicksMax: 5 },
+      // With the default `mainStallMs`, the leader would take every tick for a stall, and append an entry.
+      driver: { tickMs: 2_000, stallTicksMax: 5, mainStallMs: MINUTE_MS },
       core: { heartbeatTicks: 1, electionTicks: 8 },
       gateway: { sweepMs: 10_000, resendMs: 2_000 },
     })
@@ -158,6 +160,8 @@ export class ClockWorld {
   /** Starts the leader's jobs on a node. Call it after each start of the node. */
   #startJobs(node: GatewayNode): void {
     const { gateway, driver, store, process: clock, record } = node
+    // Each report renews the copy of the Raft status, and expiry is suspended once that is a second old.
+    slowMainTimers(node.mainThread, 900)
     // The cluster's record of clock corrections and downtime.
     const time = () => {
       const cluster = store.reads.cluster()

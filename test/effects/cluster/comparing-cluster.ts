@@ -3,9 +3,15 @@ import { StateComparison } from '../../../src/effects/index.js'
 import type { SliceProgress, StateSlice } from '../../../src/lib/index.js'
 import { openSerializedDatabase } from '../../../src/store/open.js'
 import { allocate, GatewayCluster, type GatewayNode } from '../../support/gateway-cluster.js'
+import { COARSE_TICKS, slowMainTimers } from './long-ticks.js'
 
 export const EVERY_MS = 1000
 const SLICE_ROWS = 2
+/** For clusters that compare rarely, and so run for minutes. */
+const LONG_TICKS = {
+  driver: { tickMs: 250, stallTicksMax: 2 },
+  core: { heartbeatTicks: 1, electionTicks: 4 },
+}
 
 export class ComparingCluster {
   readonly cluster: GatewayCluster
@@ -31,7 +37,8 @@ export class ComparingCluster {
     readonly everyMs = EVERY_MS,
     nodeIds = [1, 2, 3],
   ) {
-    this.cluster = new GatewayCluster({ seed: 7, nodeIds })
+    const ticks = everyMs > EVERY_MS ? LONG_TICKS : COARSE_TICKS
+    this.cluster = new GatewayCluster({ seed: 7, nodeIds, ...ticks })
   }
 
   async begin(): Promise<this> {
@@ -43,6 +50,7 @@ export class ComparingCluster {
   /** Starts the state comparison on a node, as the server does at each start. */
   startComparison(node: GatewayNode): void {
     const { nodeId, driver, process, record } = node
+    if (this.everyMs > EVERY_MS) slowMainTimers(node.mainThread, LONG_TICKS.driver.tickMs)
     const comparison = new StateComparison(
       {
         nodeId,

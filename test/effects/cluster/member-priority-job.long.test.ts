@@ -4,6 +4,7 @@ import type { NodeFacts } from '../../../src/gateway/index.js'
 import { handOverLeadership } from '../../../src/node/cluster/hand-over.js'
 import { type ClusterNode, RaftCluster } from '../../support/raft-cluster.js'
 import { t } from '../../support/tap.js'
+import { slowMainTimers } from './long-ticks.js'
 
 const MACHINE = { name: null, diskUsedBytes: null, diskTotalBytes: null, clockAheadMs: 0 }
 
@@ -19,7 +20,7 @@ class World {
   dropsTransfers = false
 
   /** Long ticks make virtual minutes cheap. The election timeout is four ticks. */
-  constructor(tickMs = 500) {
+  constructor(readonly tickMs = 500) {
     this.cluster = new RaftCluster({
       network: { ordered: true },
       driver: { tickMs, stallTicksMax: 2 },
@@ -29,6 +30,7 @@ class World {
 
   async start(): Promise<this> {
     await this.cluster.start()
+    for (const node of this.cluster.nodes) slowMainTimers(node.mainThread, this.tickMs)
     await this.lead(1)
     for (const node of this.cluster.nodes) this.jobs.set(node.nodeId, this.#startJob(node))
     return this

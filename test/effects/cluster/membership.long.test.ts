@@ -3,7 +3,7 @@
 
 import { jobWakeups, MemberJob } from '../../../src/effects/index.js'
 import { type Command, unknownAddressOf } from '../../../src/ledger/index.js'
-import { cases } from '../../support/depth.js'
+import { cases, isDeep } from '../../support/depth.js'
 import {
   allocate,
   allocationOf,
@@ -328,7 +328,8 @@ for (let seed = 1; seed <= cases(3); seed++) {
   })
 }
 
-for (const order of ['132', '213', '321', '231', '312'])
+// Two nodes swap their addresses, or all three rotate them.
+for (const order of ['132', '231', ...(isDeep ? ['213', '321', '312'] : [])])
   t.test(`nodes move to addresses ${order}, and the leader crashes midway`, async t => {
     const world = await new GrowingCluster(1).begin()
     const { cluster } = world

@@ -1,5 +1,6 @@
 // Expiry pauses after any period without a running quorum, and only then. In this world an election takes about half a
 // minute, so the outages last minutes.
+import { isDeep } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
 import { ClockWorld, HOUR_MS, MINUTE_MS } from './clock-world.js'
 
@@ -33,7 +34,8 @@ t.test('a lost quorum is an outage, and its pause outlasts the leader', async t 
   for (const keepsLeader of [true, false]) {
     const world = await ClockWorld.begin(3)
     const lease = await world.createLease(2 * MINUTE_MS)
-    await loseQuorum(world, 5 * HOUR_MS, keepsLeader)
+    // The survivor runs all the while, so a longer outage is expensive. Ten minutes reach the longest pause.
+    await loseQuorum(world, isDeep ? 5 * HOUR_MS : 20 * MINUTE_MS, keepsLeader)
     await world.run(MINUTE_MS)
     await world.restart([await world.cluster.leader()], MINUTE_MS)
     t.ok(isAbout(await world.msUntilReleased(lease), 58 * MINUTE_MS))
