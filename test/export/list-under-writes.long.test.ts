@@ -1,10 +1,13 @@
 // A long list is read in slices, and must still be that of one revision.
 import { fill } from '../bench/fill.js'
 import { create, startDnsNodes } from '../dns/nodes.js'
+import { isDeep } from '../support/depth.js'
 import { t } from '../support/tap.js'
 import { call } from '../system/http.js'
 
 const FILLERS = 10_000
+const LISTS = isDeep ? 25 : 6
+const LISTS_MAX = 100
 
 t.test('a host that moves between the ends of a list is in it exactly once', async t => {
   const [{ url }] = await startDnsNodes(t, 1)
@@ -24,7 +27,8 @@ t.test('a host that moves between the ends of a list is in it exactly once', asy
     }
   })()
   const counts = new Set<number>()
-  for (let lists = 0; lists < 25; lists++) {
+  // A slow disk allows few moves during each list.
+  for (let lists = 0; lists < (moves > 10 ? LISTS : LISTS_MAX); lists++) {
     const text = await (await fetch(`${url}/api/v1/export?format=list&tags=web`)).text()
     counts.add(text.match(/^10\.[09]\./gm)?.length ?? 0)
   }

@@ -2,6 +2,7 @@
 
 import * as fc from 'fast-check'
 import type { Test } from 'tap'
+import { isDeep } from '../support/depth.js'
 import { entriesOfExport } from '../support/export-entries.js'
 import { startImportServer } from '../support/import-server.js'
 import { t } from '../support/tap.js'
@@ -32,7 +33,7 @@ const texts = fc.record({
   }),
 })
 
-const drawn = await fc.sample(texts, { numRuns: 40, seed: 16 })
+const drawn = await fc.sample(texts, { numRuns: isDeep ? 40 : 10, seed: 16 })
 const entries = drawn.flatMap((sample, at) => {
   const { name, owner, location, description, tags, custom_fields } = sample
   const common = { description, tags, custom_fields }

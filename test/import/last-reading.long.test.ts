@@ -3,6 +3,7 @@ import { type Choices, noChoices } from '../../src/import/choices.js'
 import { LastReading } from '../../src/import/last-reading.js'
 import { READING_CAPS } from '../../src/import/limits.js'
 import { readInProcess } from '../../src/import/read-in-process.js'
+import { openReaderInThread } from '../support/reader-in-thread.js'
 import { t } from '../support/tap.js'
 
 type Changes = {
@@ -19,7 +20,8 @@ const PARSED_AGAIN = { message: /takes too long to read/ }
 async function read(last: LastReading, text: string, caps = NO_TIME, changes: Changes = {}) {
   const { owner = '#1', included } = changes
   const choices = { ...noChoices, ...changes.choices }
-  const options = { caps, included, reuse: { last, owner } }
+  const openReader = caps === NO_TIME ? undefined : openReaderInThread
+  const options = { caps, openReader, included, reuse: { last, owner } }
   const file = await readInProcess(
     Buffer.from(text),
     choices,

@@ -35,16 +35,25 @@ async function replayed(log: number): Promise<string> {
   return directory
 }
 
-const [stateOfLog1, stateOfLog2] = [await replayed(1), await replayed(2)]
-const stateOfLog9 = await replayed(9)
+/** The data directory of a recorded log, and what a migration of its data must arrive at. */
+async function sourceOf(log: number) {
+  const directory = await replayed(log)
+  const fresh = contentOf(join(directory, FILE))
+  const store = await openStore(t, directory)
+  const hash = await store.scans.stateHash(neverAborted)
+  const retention = store.reads.retentionStats()
+  await store.close()
+  return { directory, fresh, hash, retention }
+}
 
-/** Returns a new data directory, in the current schema, whose data also fits the given older schema. */
-function makeState(t: Test, schema: number): string {
+const [ofLog1, ofLog2, ofLog9] = [await sourceOf(1), await sourceOf(2), await sourceOf(9)]
+
+/** Makes a new data directory, in the current schema, whose data also fits the given older schema. */
+function makeState(t: Test, schema: number) {
+  const source = schema < 3 ? ofLog1 : schema < 13 ? ofLog2 : ofLog9
   const directory = temporaryDirectory(t)
-  cpSync(schema < 3 ? stateOfLog1 : schema < 13 ? stateOfLog2 : stateOfLog9, directory, {
-    recursive: true,
-  })
-  return directory
+  cpSync(source.directory, directory, { recursive: true })
+  return { ...source, directory }
 }
 
 /** Copies the data into a new database with the given older schema. */
@@ -84,13 +93,7 @@ function contentOf(path: string): unknown {
 
 for (let schema = 1; schema < SCHEMA_VERSION; schema += 1) {
   t.test(`schema ${schema} migrates to the same content as a fresh database`, async t => {
-    const directory = makeState(t, schema)
-    const fresh = contentOf(join(directory, FILE))
-    const store = await openStore(t, directory)
-    const hash = await store.scans.stateHash(neverAborted)
-    const retention = store.reads.retentionStats()
-    await store.close()
-
+    const { directory, fresh, hash, retention } = makeState(t, schema)
     const older = join(temporaryDirectory(t), 'older.db')
     writeAs(schema, join(directory, FILE), older)
     for (const suffix of ['', '-wal', '-shm']) {

@@ -1,9 +1,10 @@
-// Runs the Raft core's randomized simulation on 150 seeds. SEED=n runs one seed; SEEDS=n sets their number.
+// Runs the Raft core's randomized simulation on up to 150 seeds. SEED=n runs one seed; SEEDS=n sets their number.
+import { cases } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
 import { Simulation } from './simulation.js'
 
 const only = process.env.SEED === undefined ? null : Number(process.env.SEED)
-const seedCount = Number(process.env.SEEDS ?? 150)
+const seedCount = Number(process.env.SEEDS ?? cases(150))
 
 function runSeeds(t: { fail: (message: string) => void }, changeMembership: boolean): number {
   const seeds = only === null ? Array.from({ length: seedCount }, (_, at) => at + 1) : [only]

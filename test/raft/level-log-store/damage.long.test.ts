@@ -8,6 +8,7 @@ import type { DirectoryIdentity } from '../../../src/raft/data-directory/identit
 import { RefusalToVote, verifyLogAtStartup } from '../../../src/raft/data-directory/verify-start.js'
 import { LogDamagedError } from '../../../src/raft/level-log-store/errors.js'
 import type { LoadedLog } from '../../../src/raft/ports.js'
+import { isDeep } from '../../support/depth.js'
 import { seededRandom } from '../../support/seeded-random.js'
 import { t } from '../../support/tap.js'
 import { DATA_UUID, entries, entry, filesEnding, openLog, temporaryDirectory } from './support.js'
@@ -164,6 +165,7 @@ t.test('an entry that is damaged after the start is refused when it is read', as
 t.test('after a random bit flip in any file the log is refused or intact', async t => {
   const seed = 20_251
   const random = seededRandom(seed)
+  const rounds = isDeep ? 30 : 9
   const outcomes = { refused: 0, whole: 0 }
   const layouts = [
     { perBatch: 40, table: false },
@@ -178,7 +180,7 @@ t.test('after a random bit flip in any file the log is refused or intact', async
       for (const file of await filesEnding(directory, end)) files.set(file, await readFile(file))
     }
     const nonEmpty = [...files.entries()].filter(([, bytes]) => bytes.byteLength > 0)
-    for (let round = 0; round < 30; round++) {
+    for (let round = 0; round < rounds; round++) {
       const copy = await temporaryDirectory(t)
       const [chosen, bytes] = nonEmpty[Math.floor(random() * nonEmpty.length)] ?? ['', Buffer.of()]
       const position = Math.floor(random() * bytes.byteLength)
@@ -196,7 +198,8 @@ t.test('after a random bit flip in any file the log is refused or intact', async
       }
     }
   }
-  t.ok(outcomes.refused > 20, `more than 20 were refused: ${JSON.stringify(outcomes)}`)
+  const least = (2 * rounds) / 3
+  t.ok(outcomes.refused > least, `more than ${least} were refused: ${JSON.stringify(outcomes)}`)
 })
 
 async function writeCopies(

@@ -3,6 +3,7 @@
 import type { Test } from 'tap'
 import type { Command } from '../../../src/ledger/index.js'
 import type { AddressQuery, Store } from '../../../src/store/index.js'
+import { cases, isDeep } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
 import {
   allocateBlock,
@@ -190,9 +191,14 @@ const setup: readonly Command[] = [
 ]
 
 /** Compares random queries with brute force. An inexact total must be a lower bound. */
-async function compare(t: Test, store: Store, random: (below: number) => number) {
+async function compare(
+  t: Test,
+  store: Store,
+  random: (below: number) => number,
+  count = QUERY_COUNT,
+) {
   const occupants = await readOccupants(store)
-  for (let at = 0; at < QUERY_COUNT; at++) {
+  for (let at = 0; at < count; at++) {
     const query = randomQuery(random)
     const { rows, total, totalIsExact } = await retryWhileBusy(() =>
       store.searchIndex.addresses(query, neverAborted),
@@ -212,7 +218,7 @@ for (const where of ['on disk', 'in memory']) {
     const random = randomFrom(where.length)
     const entries = new EntryMaker()
     store.apply(setup.map(command => entries.command(command)))
-    for (let round = 0; round < 3; round++) {
+    for (let round = 0; round < cases(3); round++) {
       for (let step = 0; step < STEPS; step++) {
         const timeMs = START_MS + (round * STEPS + step) * 60_000
         store.apply([entries.command(randomCommand(random), { timeMs })])
@@ -242,5 +248,5 @@ t.test('queries that match thousands of rows return the right page', async t => 
     )
     store.apply(releaseCommands.map(command => entries.command(command)))
   }
-  await compare(t, store, random)
+  await compare(t, store, random, isDeep ? QUERY_COUNT : QUERY_COUNT / 3)
 })
