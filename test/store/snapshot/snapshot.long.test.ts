@@ -52,19 +52,24 @@ async function transfer(from: SnapshotSource, to: Store): Promise<SnapshotHeader
   return header
 }
 
-/** Two stores on the same log: one has applied 200 entries, the other 50. */
+async function storeAfter(t: Test, directory: string, entryCount: number): Promise<Store> {
+  const store = await openStore(t, directory)
+  store.apply(sampleEntries(entryCount))
+  return store
+}
+
+/** The tests that only take its snapshot share it, because each sender on disk starts a thread. */
+const sharedSender = await storeAfter(t, temporaryDirectory(t), 200)
+
+/** Two stores on the same log: one has applied 200 entries and must not be changed, the other 50. */
 async function aheadAndBehind(t: Test, directory: string) {
-  const entries = sampleEntries(300)
-  const ahead = await openStore(t, temporaryDirectory(t))
-  ahead.apply(entries.slice(0, 200))
-  const behind = await openStore(t, directory)
-  behind.apply(entries.slice(0, 50))
-  return { entries, ahead, behind }
+  return { ahead: sharedSender, behind: await storeAfter(t, directory, 50) }
 }
 
 t.test('a snapshot is taken while entries are applied, and is the state at its index', async t => {
-  const directory = temporaryDirectory(t)
-  const { entries, ahead, behind } = await aheadAndBehind(t, directory)
+  const entries = sampleEntries(300)
+  const ahead = await storeAfter(t, temporaryDirectory(t), 200)
+  const behind = await storeAfter(t, temporaryDirectory(t), 50)
   const taking = ahead.take(200)
   for (const entry of entries.slice(200)) ahead.apply([entry])
   const source = await taking
@@ -170,10 +175,8 @@ t.test('a partial snapshot is kept for an hour after each break, and then delete
   const hourMs = 3_600_000
   const clock = new SimClock()
   const directory = temporaryDirectory(t)
-  const ahead = await openStore(t, temporaryDirectory(t))
   const behind = await openStore(t, directory, {}, { clock: clock.node() })
-  ahead.apply(sampleEntries(10))
-  const source = await ahead.take(1)
+  const source = await sharedSender.take(1)
   for (const offset of [0, 100, 200]) {
     const sink = await behind.receive(source.header)
     t.equal(sink.received, offset)
@@ -189,9 +192,7 @@ t.test('a partial snapshot is kept for an hour after each break, and then delete
 
 t.test('a snapshot that does not fit on the disk is refused up front', async t => {
   const entries = sampleEntries(200)
-  const ahead = await openStore(t, temporaryDirectory(t))
-  ahead.apply(entries)
-  const source = await ahead.take(1)
+  const source = await sharedSender.take(1)
   const { bytes } = source.header
   const directory = temporaryDirectory(t)
   const spareBytes = 5_000_000
