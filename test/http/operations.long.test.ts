@@ -1,6 +1,5 @@
 // The operational endpoints: health probes, metrics and API documentation.
 import { Ajv2020 } from 'ajv/dist/2020.js'
-import type { Test } from 'tap'
 import { percentTenths } from '../../src/http/answer/percent.js'
 import { goDuration, timestamp } from '../../src/http/answer/timestamps.js'
 import { isLoopback } from '../../src/http/index.js'
@@ -121,8 +120,17 @@ t.test(
     t.match(document.openapi, /^3\.1\./)
     t.match(document.info, { title: 'IPAM', version: '1.0.0' })
     const ids = new Set<string>()
-    const ajv = new Ajv2020({ strict: false, formats: numberFormats })
+    // The validators are never run, so they need no optimizing.
+    const unoptimized = { inlineRefs: false, code: { optimize: false } }
+    const ajv = new Ajv2020({ strict: false, formats: numberFormats, ...unoptimized })
     ajv.addSchema({ ...document, $id: 'api' })
+    // Many parameters have the same schema, and Ajv compiles one object only once.
+    const schemas = new Map<string, Json>()
+    const compile = (schema: Json) => {
+      const text = JSON.stringify(schema)
+      if (!schemas.has(text)) schemas.set(text, schema)
+      return ajv.compile(schemas.get(text) ?? schema)
+    }
     for (const [path, operations] of Object.entries(document.paths))
       for (const [method, operation] of Object.entries(operations)) {
         const where = `${method} ${path}`
@@ -136,7 +144,7 @@ t.test(
           placeholders,
           where,
         )
-        for (const parameter of operation.parameters) t.ok(ajv.compile(parameter.schema), where)
+        for (const parameter of operation.parameters) t.ok(compile(parameter.schema), where)
         const statuses = Object.keys(operation.responses)
         t.ok(
           statuses.some(status => /^(2\d\d|303)$/.test(status)),
@@ -158,7 +166,9 @@ t.test(
     }
     for (const [name, schema] of Object.entries(document.components.schemas)) {
       t.ok(ajv.compile({ $ref: `api#/components/schemas/${name}` }), name)
-      assertNoKeywords(t, schema, ['nullable', 'says'], name)
+      // Our non-standard keywords must not leak into the published schema.
+      const leaked = keysIn(schema).filter(key => ['nullable', 'says'].includes(key))
+      t.same(leaked, [], name)
     }
   },
 )
@@ -262,11 +272,8 @@ t.test('percentages round half up from exact counts, times lose their fraction',
     t.equal(goDuration(ms), text)
 })
 
-/** Asserts that none of our non-standard schema keywords leaks into the published schema. */
-function assertNoKeywords(t: Test, schema: Json, keywords: readonly string[], where: string): void {
-  for (const [key, value] of Object.entries(schema)) {
-    t.notOk(keywords.includes(key), `${where}: ${key}`)
-    if (typeof value === 'object' && value !== null)
-      assertNoKeywords(t, value as Json, keywords, where)
-  }
+/** The keys at every depth. */
+function keysIn(value: unknown): string[] {
+  if (typeof value !== 'object' || value === null) return []
+  return Object.entries(value).flatMap(([key, nested]) => [key, ...keysIn(nested)])
 }
