@@ -1,4 +1,5 @@
 // NetBox's change log at /api/core/object-changes/.
+import { allocate } from '../../ledger/world.js'
 import { t } from '../../support/tap.js'
 import { AccessWorld } from '../access/access-world.js'
 import type { Reply } from '../harness.js'
@@ -155,9 +156,9 @@ t.test("the filters that NetBox's MCP server documents", async t => {
 t.test('pages neither repeat nor miss an entry while the log grows', async t => {
   const netbox = await startNetBox(t)
   const prefix = await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/24' })
-  const allocate = (count: number) =>
+  const addHosts = (count: number) =>
     netbox.create(`ipam/prefixes/${prefix.id}/available-ips/`, Array(count).fill({}))
-  await allocate(7)
+  await addHosts(7)
   for (const filter of ['action=create', 'q=10.0']) {
     const all = await summaries(netbox, filter)
     t.same(await summaries(netbox, `${filter}&offset=2&limit=3`), all.slice(2, 5))
@@ -166,7 +167,7 @@ t.test('pages neither repeat nor miss an entry while the log grows', async t => 
       const page = await read(netbox, query)
       t.equal(page.count, all.length)
       walked.push(...page.results.map(summaryOf))
-      await allocate(1)
+      await addHosts(1)
       query = page.next?.split('?')[1]
     }
     t.same(walked, all, filter)
@@ -178,9 +179,10 @@ t.test(
   async t => {
     const netbox = await startNetBox(t)
     const network = (await netbox.callNativeApi('POST', 'networks', { cidr: '10.0.0.0/16' })).json
-    const steps = Array(400).fill({ allocate: { network_id: network.id } })
+    // These bypass HTTP, which would present and validate every address.
+    const steps = Array(400).fill(allocate(Number(network.id.replace('net-', ''))))
     for (let batch = 0; batch < 51; batch += 1)
-      t.equal((await netbox.callNativeApi('POST', 'allocations/bulk', { steps })).status, 201)
+      t.ok(netbox.office.harness.gateway.apply({ type: 'bulk', steps }).ok)
     for (const query of ['limit=2', 'limit=2&q=10.0'])
       t.match(await read(netbox, query), { count_is_minimum: true, results: { length: 2 } }, query)
     t.match(await read(netbox, 'q=absent'), { detail: /Narrow the search/ })

@@ -1,6 +1,7 @@
 // Searches and totals over all networks reuse what they know of the networks that have not changed.
 import type { Test } from 'tap'
-import { DEFAULT_VRF_ID } from '../../../src/ledger/index.js'
+import { type Command, DEFAULT_VRF_ID } from '../../../src/ledger/index.js'
+import { allocate, network } from '../../ledger/world.js'
 import { t } from '../../support/tap.js'
 import { until } from '../../system/until.js'
 import { type Ask, listed, startScoped } from '../access/scoped.js'
@@ -8,6 +9,8 @@ import { Harness } from '../harness.js'
 
 const NETWORK_COUNT = 600
 const CREATED_AT_ONCE = 200
+/** It follows the four networks of `startScoped`. */
+const FIRST_ID = 5
 
 /** Adds /28 networks of the site Bonn to anna's 10.1.0.0/16, from 10.1.100.0 on. Each has one address. */
 async function startLarge(t: Test) {
@@ -17,10 +20,12 @@ async function startLarge(t: Test) {
     const numbers = Array.from({ length: CREATED_AT_ONCE }, (_, at) => from + at)
     const cidrOf = (n: number): string => `10.1.${100 + Math.floor(n / 16)}.${(n % 16) * 16}/28`
     const steps = [
-      ...numbers.map(n => ({ create_network: { cidr: cidrOf(n), description: `Room ${n}` } })),
-      ...numbers.map((_, step) => ({ allocate: { network_id: { step } } })),
-    ]
-    await world.make('transactions', { steps })
+      ...numbers.map(n => network(cidrOf(n), { description: `Room ${n}` })),
+      ...numbers.map(n => allocate(FIRST_ID + n)),
+    ] as Command<'transaction'>['steps']
+    // This bypasses HTTP, which would present and validate every result.
+    const outcome = world.gateway.apply({ type: 'transaction', steps })
+    if (!outcome.ok) throw new Error(JSON.stringify(outcome.refusal))
   }
   return world
 }
