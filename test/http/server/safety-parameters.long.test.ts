@@ -1,18 +1,15 @@
 // No write ignores `dry_run` or `if_contents`, wherever the request mentions them.
 import type { OpenApiDocument } from '../../../src/http/operations/openapi.js'
 import { LinkedParameters } from '../../support/api-examples.js'
+import { isDeep } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
 import { startScoped } from '../access/scoped.js'
 
-const QUERIES = ['dry_run', 'dry_run=', 'dry_run=+', 'dry_run=true', 'if_contents', 'if_contents=']
-const FIELDS = [
-  { dry_run: true },
-  { dry_run: null },
-  { dry_run: '' },
-  { dryRun: true },
-  { if_contents: '0000' },
-  { if_contents: null },
-]
+const QUERIES = ['dry_run=true', 'if_contents']
+const FIELDS = [{ dry_run: true }, { if_contents: '0000' }]
+/** Every route gets these at full depth, and every fifth otherwise. */
+const ODD_QUERIES = ['dry_run', 'dry_run=', 'dry_run=+', 'if_contents=']
+const ODD_FIELDS = [{ dry_run: null }, { dry_run: '' }, { dryRun: true }, { if_contents: null }]
 
 const DRY_RUN_FIELD = /"dry_run":\{/
 
@@ -49,9 +46,12 @@ t.test('every write route previews or refuses a request that mentions them', asy
       const isFile = contentType !== undefined && contentType !== 'application/json'
       const canPreview =
         JSON.stringify(operation).includes('dry_run') || operation.operationId === 'joinCluster'
+      const getsOdd = isDeep || writeCount % 5 === 0
+      const queries = getsOdd ? [...QUERIES, ...ODD_QUERIES] : QUERIES
+      const fields = getsOdd ? [...FIELDS, ...ODD_FIELDS] : FIELDS
       const requests = [
-        ...QUERIES.map(query => ({ query, sent: body })),
-        ...(isFile ? [] : FIELDS).map(field => ({
+        ...queries.map(query => ({ query, sent: body })),
+        ...(isFile ? [] : fields).map(field => ({
           query: '',
           sent: { ...Object(body), ...field },
         })),
