@@ -32,6 +32,7 @@ need fping command -v fping
 need python3-flask python3 -c 'import flask'
 need python3-requests python3 -c 'import requests'
 need python3-pynetbox /usr/bin/python3 -c 'import pynetbox'
+need faketime command -v faketime
 need bubblewrap command -v bwrap
 need iproute2 command -v ip
 need busybox-static dpkg -s busybox-static

@@ -1,5 +1,5 @@
 // Three nodes with only the cluster's CA: off for two years, judged by real clients, then given a new CA and secret.
-import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import { copyFileSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { chromium } from 'playwright-core'
@@ -10,17 +10,12 @@ import { t } from '../support/tap.js'
 import { chromiumOptions, noBrowser } from '../web/browser.js'
 import { killOnTeardown, logOf, temporaryDirectory } from './cluster-of-three.js'
 import { bashBlocks } from './doc-code-blocks.js'
+import { fakeTimeEnvironment } from './shifted-clock.js'
 import { until } from './until.js'
 import { runBash } from './workflow.js'
 
 const without = (program: string) =>
   spawnSync('sh', ['-c', `command -v ${program}`]).status !== 0 && `${program} is not installed`
-
-/** Unlike a patched Date, this reaches OpenSSL too. The `faketime` command would stand between us and the node. */
-function twoYearsAgo(): { readonly [name: string]: string } {
-  const library = execFileSync('faketime', ['-m', '-f', '+0', 'printenv', 'LD_PRELOAD'])
-  return { LD_PRELOAD: String(library).trim(), FAKETIME: '-2y', FAKETIME_DONT_FAKE_MONOTONIC: '1' }
-}
 
 const skip = without('faketime') || without('curl')
 
@@ -49,7 +44,7 @@ t.test("a cluster that has only its CA's files", { skip }, async t => {
 
   await t.test('forms again after two years', async t => {
     const past = 'faketime -f -2y'
-    await start(twoYearsAgo(), past)
+    await start(fakeTimeEnvironment('-2y'), past)
     t.match(await post('/api/v1/networks', { cidr: '10.0.0.0/24' }, past), { exitCode: 0 })
     t.match(await curl(`${url}/readyz`), { errors: /expired/ }, 'those certificates are over')
     await stop()

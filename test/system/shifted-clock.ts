@@ -1,4 +1,5 @@
 // Simulates a wrong system clock by starting the daemon with a patched Date.
+import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { Daemon } from '../support/processes.js'
 
@@ -13,6 +14,24 @@ export function withClockShifted(daemon: Daemon, byMs: number): Daemon {
 /** The same for any process, as arguments of `node`. */
 export function shiftedClockArgs(byMs: number): string[] {
   return dateArgs(`const shiftMs = ${byMs}`)
+}
+
+let fakeTimeLibrary: string | undefined
+
+/**
+ * The environment of a process with another clock. Unlike a patched Date, libfaketime reaches OpenSSL too. The
+ * `faketime` command would stand between the test and the node.
+ * @param offset such as `-2y`, or a number of seconds with a sign
+ */
+export function fakeTimeEnvironment(offset: string): Record<string, string> {
+  const args = ['-m', '-f', '+0', 'printenv', 'LD_PRELOAD']
+  fakeTimeLibrary ??= execFileSync('faketime', args, { encoding: 'utf8' }).trim()
+  return {
+    LD_PRELOAD: fakeTimeLibrary,
+    FAKETIME: offset,
+    FAKETIME_DONT_FAKE_MONOTONIC: '1',
+    NO_FAKE_STAT: '1',
+  }
 }
 
 export type AdjustableClock = {
