@@ -74,6 +74,8 @@ function closeSockets(servers: readonly Server[]): void {
 /** Raises the process priority to avoid preemption, if permitted (root). @returns a function that restores it */
 function raisePriority(): () => void {
   const before = getPriority()
+  // If another server of this process has raised it, that server also restores it.
+  if (before === constants.priority.PRIORITY_HIGHEST) return () => undefined
   try {
     setPriority(constants.priority.PRIORITY_HIGHEST)
   } catch {

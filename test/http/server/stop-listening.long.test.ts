@@ -1,6 +1,7 @@
 // When a stopping node closes its listening sockets. The sockets are real, and the time is faked.
 import { once } from 'node:events'
 import { createServer, type Server } from 'node:http'
+import { getPriority } from 'node:os'
 import { stopListening } from '../../../src/http/stop-listening.js'
 import { t } from '../../support/tap.js'
 
@@ -45,6 +46,12 @@ t.test('the socket stays open until clients have stopped connecting', async t =>
   t.equal(await timeToClose(120), 170)
   t.equal(await timeToClose(290), 300, 'the wait for a lull has an end')
   t.equal(await timeToClose(320), 320, 'after which one quiet turn is enough')
+})
+
+t.test('two servers that stop together leave the priority of the process as it was', async t => {
+  const before = getPriority()
+  await Promise.all([timeToClose(-1000), timeToClose(-1000)])
+  t.equal(getPriority(), before)
 })
 
 t.test('neither a slow machine nor endless connections keep a node from stopping', async t => {
