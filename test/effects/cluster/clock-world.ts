@@ -9,6 +9,7 @@ import {
 } from '../../../src/effects/index.js'
 import {
   type Allocation,
+  COMMAND_VERSION,
   type Command,
   pausedEndMs,
   UNCORRECTED_TIME,
@@ -56,7 +57,8 @@ export class ClockWorld {
     const members = cluster.nodes.map(({ nodeId }) => {
       return { nodeId, raftAddress: `${nodeId}`, apiAddress: '', dataUuid: `data-${nodeId}` }
     })
-    await world.submitToLeader({ type: 'genesis', clusterId: 1, clusterUuid: 'c-1', members })
+    const genesis = { type: 'genesis', clusterId: 1, clusterUuid: 'c-1', members } as const
+    await world.submitToLeader(genesis, { version: COMMAND_VERSION })
     const created = await world.submitToLeader({
       ...{ type: 'network.create', vrf: 'default', place: { cidr: '10.0.0.0/16' } },
       ...{ description: null, tags: [], holdHours: 0 },

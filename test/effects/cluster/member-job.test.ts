@@ -3,6 +3,7 @@
 import { memberJobDefaults } from '../../../src/effects/cluster/member-job.js'
 import type { MemberChange } from '../../../src/effects/cluster/member-steps.js'
 import { jobWakeups, MemberJob } from '../../../src/effects/index.js'
+import { COMMAND_VERSION } from '../../../src/ledger/index.js'
 import { GatewayCluster } from '../../support/gateway-cluster.js'
 import { t } from '../../support/tap.js'
 
@@ -46,7 +47,10 @@ for (const canTransfer of [true, false])
         await cluster.clock.run(15_000)
       }
       await cluster.runUntilSettled(
-        node.submit({ type: 'genesis', clusterId: 1, clusterUuid: 'c-1', members }),
+        node.submit(
+          { type: 'genesis', clusterId: 1, clusterUuid: 'c-1', members },
+          { version: COMMAND_VERSION },
+        ),
       )
       await setVoting(false)
       t.same(node.driver.status().membership.learners, [nodeId])
@@ -65,7 +69,10 @@ t.test('a learner is promoted only once it has caught up', async t => {
   await cluster.start()
   const node = await cluster.leader()
   await cluster.runUntilSettled(
-    node.submit({ type: 'genesis', clusterId: 1, clusterUuid: 'c-1', members }),
+    node.submit(
+      { type: 'genesis', clusterId: 1, clusterUuid: 'c-1', members },
+      { version: COMMAND_VERSION },
+    ),
   )
   const lastIndex = 10 * lagMax
   let learnerLag = lagMax + 1

@@ -2,7 +2,7 @@
 // The address book is the replicated member list. The leader's membership job makes the Raft configuration follow it.
 
 import { jobWakeups, MemberJob } from '../../../src/effects/index.js'
-import { type Command, unknownAddressOf } from '../../../src/ledger/index.js'
+import { COMMAND_VERSION, type Command, unknownAddressOf } from '../../../src/ledger/index.js'
 import { cases, isDeep } from '../../support/depth.js'
 import {
   allocate,
@@ -58,7 +58,7 @@ class GrowingCluster {
       dataUuid: `data-${nodeId}`,
     }))
     const genesis = { type: 'genesis', clusterId: 1, clusterUuid: 'c-1', members } as const
-    await cluster.runUntilSettled(leader.submit(genesis))
+    await cluster.runUntilSettled(leader.submit(genesis, { version: COMMAND_VERSION }))
     const outcome = await cluster.runUntilSettled(leader.submit(createNetwork('10.0.0.0/16')))
     if (outcome.ok && outcome.result.type === 'network') this.networkId = outcome.result.network.id
     return this
