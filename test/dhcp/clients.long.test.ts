@@ -44,9 +44,7 @@ t.test('real clients', needsLab(...PROGRAMS), async t => {
 
   await t.test('dhclient gets a lease, reboots, moves and releases', async t => {
     const client = await Client.plug(lab, 'a', '02:00:00:00:00:01')
-    // By default, dhclient asks for its last address for only ten seconds, which a busy machine may need.
-    const configuration =
-      'reboot 50; send host-name "Laptop"; also request ntp-servers, domain-search;'
+    const configuration = 'send host-name "Laptop"; also request ntp-servers, domain-search;'
     const first = client.dhclient(configuration)
     const told = await first.bound()
     for (const address of addresses)

@@ -52,7 +52,9 @@ export class Client {
 
   /** It remembers its lease from one start to the next. @param flags `-r` releases */
   dhclient(configuration = '', flags = '-1'): RunningClient {
-    const file = this.#configure(`initial-interval 1; backoff-cutoff 2; ${configuration}`)
+    // By default, dhclient asks for its last address for only ten seconds, which a busy machine may need.
+    const timing = 'initial-interval 1; backoff-cutoff 2; reboot 30; timeout 110;'
+    const file = this.#configure(`${timing} ${configuration}`)
     const files = `-cf ${file} -sf ${this.#path('script')} -lf ${this.#path('leases')}`
     return this.#start(`dhclient -4 -d -v ${flags} ${files} --no-pid e0`)
   }

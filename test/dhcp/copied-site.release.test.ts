@@ -1,4 +1,3 @@
-// Runs alone: a real DHCP client gives up after a few seconds.
 // A real client is told the same at a copied site as at its source, but for the shift.
 import { create } from '../dns/nodes.js'
 import { ipam } from '../support/command-line.js'

@@ -1,4 +1,3 @@
-// Runs alone: a real DHCP client gives up after a few seconds.
 // A network with real clients, a zone and a team grows from a /24 to a /23 on three real nodes, while it serves.
 import { readFileSync } from 'node:fs'
 import { ipamProgram } from '../support/processes.js'

@@ -1,4 +1,3 @@
-// Runs alone: a real DHCP client gives up after a few seconds.
 // What takes real clients minutes: rebinding by their own timers, and booting an emulated machine.
 // DHCP_SLOW=1 node --import tsx test/dhcp/slow-clients.release.test.ts
 import { t } from '../support/tap.js'

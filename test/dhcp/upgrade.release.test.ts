@@ -1,4 +1,3 @@
-// Runs alone: a real DHCP client gives up after a few seconds.
 // Three nodes are upgraded one by one while real clients renew. IPAM_OLDER_PROGRAM is the previous release's program.
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'

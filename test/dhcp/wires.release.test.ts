@@ -1,4 +1,3 @@
-// Runs alone: a real DHCP client gives up after a few seconds.
 // Interfaces come, go and change under three real nodes, and the operator can ask what a client was answered.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

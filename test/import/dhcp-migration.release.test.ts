@@ -1,4 +1,3 @@
-// Runs alone: a real DHCP client gives up after a few seconds.
 // Follows docs/use/migrate-dhcp.md with real servers and clients.
 import { execFile } from 'node:child_process'
 import { writeFileSync } from 'node:fs'

@@ -1,4 +1,3 @@
-// Runs alone: a real DHCP client gives up after a few seconds.
 // Follows one scope through the console: it is switched on, serves a real client in a lab, is edited and is deleted.
 import { Client, PATIENT } from '../dhcp/clients.js'
 import { needsLab, openLab, SERVING } from '../dhcp/lab.js'

@@ -1,4 +1,3 @@
-// Runs alone: a real DHCP client gives up after a few seconds.
 // Tests what the console says of scopes and of clients, with three real nodes and real clients in a lab.
 import type { Page } from 'playwright-core'
 import { Client, PATIENT } from '../dhcp/clients.js'

@@ -1,4 +1,3 @@
-// Runs alone: a real DHCP client gives up after a few seconds.
 // A served /24 with zones and a team becomes a /23 in a real browser, on a real node with a real client in a lab.
 import type { Page } from 'playwright-core'
 import { Client } from '../dhcp/clients.js'

@@ -1,4 +1,3 @@
-// Runs alone: a real DHCP client gives up after a few seconds.
 // Three nodes probe with the real fping and neighbour table, and real clients get the addresses that nobody uses.
 import { t } from '../../support/tap.js'
 import { call } from '../../system/http.js'

@@ -1,4 +1,3 @@
-// Runs alone: a real DHCP client gives up after a few seconds.
 // A real node with 64 interfaces, real clients that meet rules on a shared wire, and a relay that selects the network.
 import { once } from 'node:events'
 import type { Api } from '../../../src/client/index.js'
