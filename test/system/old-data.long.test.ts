@@ -35,7 +35,9 @@ for (const release of RELEASES)
   t.test(`${release.version} (${release.commit.slice(0, 8)})`, { skip }, async t => {
     const directory = temporaryDirectory(t)
     const { standalone, cluster } = unpack(release, directory)
-    await t.test('its standalone node needs no extra step', t => upgradeStandalone(t, directory, standalone))
+    await t.test('its standalone node needs no extra step', t =>
+      upgradeStandalone(t, directory, standalone),
+    )
     await t.test('its cluster', t => upgradeCluster(t, release, directory, cluster))
     await t.test('its backup opens alone, and as three nodes', t => restore(t, directory, cluster))
   })
@@ -64,13 +66,19 @@ async function upgradeStandalone(t: Test, directory: string, stored: Stored): Pr
   await stopAndCheck(t, current, stored.older)
 }
 
-async function upgradeCluster(t: Test, release: Release, directory: string, stored: Stored): Promise<void> {
+async function upgradeCluster(
+  t: Test,
+  release: Release,
+  directory: string,
+  stored: Stored,
+): Promise<void> {
   setClockOfChildren(stored.stoppedMs)
   const host = await Host.open()
   t.teardown(() => host.close())
   const daemons = await clusterOn(host, directory)
   const urls = daemons.map(({ url }) => url)
-  if (release.commandVersion < COMMAND_VERSION_MIN) await checkRefused(t, daemons[0] as Daemon, release)
+  if (release.commandVersion < COMMAND_VERSION_MIN)
+    await checkRefused(t, daemons[0] as Daemon, release)
 
   const [first, second, last] = daemons.map(withConfirmation) as [Daemon, Daemon, Daemon]
   await start(t, [first, second])

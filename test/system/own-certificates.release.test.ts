@@ -1,5 +1,5 @@
 // Three nodes with only the cluster's CA: off for two years, judged by real clients, then given a new CA and secret.
-import { spawn, spawnSync } from 'node:child_process'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { copyFileSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { chromium } from 'playwright-core'

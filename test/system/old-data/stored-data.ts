@@ -78,7 +78,16 @@ export async function clusterOn(host: Host, directory: string): Promise<Daemon[]
   return NODE_IDS.map((nodeId, position) => {
     const address = `127.0.0.1:${ports[position]}`
     const data = join(directory, `node-${nodeId}`)
-    const args = ['--config', config, '--node', `${nodeId}`, '--data-dir', data, '--listen', address]
+    const args = [
+      '--config',
+      config,
+      '--node',
+      `${nodeId}`,
+      '--data-dir',
+      data,
+      '--listen',
+      address,
+    ]
     const options = { url: `http://${address}`, logFile: `${data}.log`, args }
     return withTestOptions(new Daemon({ ...options, wrapper: host.wrapper }))
   })
