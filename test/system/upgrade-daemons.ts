@@ -30,7 +30,7 @@ const TEST_OPTIONS = {
   // Nobody serves the scope here. On a slow machine, its alert would come between two readings of the lists.
   IPAM_ALERTS_AFTER: '1d',
   // A comparison is given up when the next is due, so this must leave a busy machine the time to hash the state.
-  IPAM_STATE_COMPARE_EVERY: '5s',
+  IPAM_STATE_COMPARE_EVERY: '15s',
 }
 
 export function withTestOptions({ options }: Daemon): Daemon {
