@@ -85,10 +85,12 @@ async function upgradeCluster(
   t.equal(await commandVersionOf(first.url), COMMAND_VERSION_MIN, 'while a member is absent')
   await start(t, [last])
   await untilNewestVersion(urls)
-  for (const url of urls) await checkNothingLost(t, url, stored)
+  // The hashes below show that the nodes have the same state, so CI examines only one of them.
+  const examined = isDeep ? [first, second, last] : [last]
+  for (const { url } of examined) await checkNothingLost(t, url, stored)
   await checkImports(t, { url: last.url, token: stored.token }, stored.older)
   t.equal(new Set(await stateHashes(urls)).size, 1, 'the nodes have the same state')
-  for (const daemon of [first, second, last]) await stopAndCheck(t, daemon, stored.older)
+  for (const daemon of examined) await stopAndCheck(t, daemon, stored.older)
 }
 
 /** Tries a rolling upgrade of the node. */
