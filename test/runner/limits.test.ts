@@ -18,7 +18,7 @@ t.test('a file fails at twice its limit', async t => {
   ])
   t.ok(fails(costOf('new', 11)), 'in the quick tier too')
   t.notOk(fails(costOf('new.release', 1000)), 'but not in the release tier')
-  t.notOk(fails(costOf('new.long', 14, true)), 'loading the modules of a process does not count')
+  t.notOk(fails(costOf('new.long', 17, true)), 'loading the modules of a process does not count')
 })
 
 t.test('real nodes, a simulator or a listed reason raise the limit', async t => {

@@ -8,7 +8,7 @@ export type Excess = { readonly file: string; readonly message: string }
 /** Two runs on one machine differ by a factor of up to 1.6. */
 const TOLERANCE = 2
 /** What the first file of a process may spend on loading modules. */
-const LOADING_SECONDS = 5
+const LOADING_SECONDS = 8
 /** Fewer or shorter files say too little about the speed of the machine. */
 const COMPARED_FILES_MIN = 20
 const COMPARED_SECONDS_MIN = 0.5

@@ -71,8 +71,6 @@ export type DaemonOptions = {
 }
 
 const READY_MS_MAX = 120_000
-/** The program caches the code of its main bundles itself. Node's cache saves its workers a tenth of a second. */
-const NODE_COMPILE_CACHE = join(projectRoot(), 'dist', 'test', 'compile-cache')
 
 async function appendTo(file: string | undefined, printed: Readable | null): Promise<void> {
   if (file === undefined || printed === null) return
@@ -117,7 +115,7 @@ export class Daemon {
     const child = spawn('env', [...command, ...args], {
       stdio: ['ignore', outputFile === undefined ? 'ignore' : 'pipe', 'pipe'],
       // Loading extra CA certificates can double the startup time.
-      env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined, NODE_COMPILE_CACHE, ...environment },
+      env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined, ...environment },
     })
     const written = [appendTo(outputFile, child.stdout), appendTo(logFile, child.stderr)]
     const ended = new Promise<number | string>(resolve =>
