@@ -4,6 +4,7 @@
 
 import { COMMAND_VERSION, commandVersionOf } from '../../src/ledger/index.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
+import { isDeep } from '../support/depth.js'
 import { goldenLogs, readGoldenLog, replayGoldenLog } from '../support/golden-log.js'
 import { renewStateHash } from '../support/golden-recorder.js'
 import { isRecording } from '../support/recording.js'
@@ -18,10 +19,12 @@ if (isRecording) {
 
 for (const number of goldenLogs) {
   const { expected, entries } = readGoldenLog(number)
+  // CI replays every log. The sizes of batches and the restarts test the store, for which the newest log is enough.
+  const hasVariants = isDeep || number === goldenLogs.at(-1)
 
   t.test(`recorded log ${number} replays to the recorded outcomes, history and state`, async t => {
     t.ok(entries.length > (number < 3 ? 900 : 300))
-    for (const batchEntries of [1, 64, 1000]) {
+    for (const batchEntries of hasVariants ? [1, 64, 1000] : [64]) {
       const { found, codes } = await replayGoldenLog(entries, batchEntries)
       t.strictSame(found, expected, `${batchEntries} entries a batch`)
       t.ok(codes.size > 20, 'results and refusals of many kinds are in it')
@@ -41,6 +44,7 @@ for (const number of goldenLogs) {
     }
   })
 
+  if (!hasVariants) continue
   t.test(`recorded log ${number} gives the same state with restarts in between`, async t => {
     const directory = temporaryDirectory(t)
     const entriesPerStart = Math.ceil(entries.length / 5)

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import type { Test } from 'tap'
 import { checkState, checkStateFile } from '../../../src/store/index.js'
 import { connect } from '../../../src/store/open.js'
+import { isDeep } from '../../support/depth.js'
 import { goldenLogs, readGoldenLog } from '../../support/golden-log.js'
 import { t } from '../../support/tap.js'
 import {
@@ -93,7 +94,8 @@ t.test('a state with pruned history passes', async t => {
 })
 
 t.test('states replayed from the recorded logs pass', async t => {
-  for (const number of goldenLogs) {
+  // In CI, store/older-deletions checks the state after every log.
+  for (const number of isDeep ? goldenLogs : goldenLogs.slice(-1)) {
     const directory = temporaryDirectory(t)
     const store = await openStore(t, directory)
     store.apply(readGoldenLog(number).entries)

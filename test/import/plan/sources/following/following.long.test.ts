@@ -1,5 +1,5 @@
 // A source follows random edits of its listing, and keeps the rules of rules.ts. main.ts tries new seeds.
-import { cases, testSeed } from '../../../../support/depth.js'
+import { isDeep, testSeed } from '../../../../support/depth.js'
 import { t } from '../../../../support/tap.js'
 import { play } from './play.js'
 import { scenarioOf } from './scenario.js'
@@ -21,7 +21,7 @@ for (const [name, seed] of Object.entries(RARE_CASES))
 
 t.test('a source keeps its rules while its listing is edited at random', async t => {
   const runs = { succeeded: 0, failed: 0 }
-  for (let seed = testSeed; seed < testSeed + cases(120); seed++) {
+  for (let seed = testSeed; seed < testSeed + (isDeep ? 120 : 4); seed++) {
     const scenario = scenarioOf(seed)
     const report = await play(scenario)
     runs.succeeded += report.runs.succeeded
