@@ -152,9 +152,8 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   apply(entries: readonly ApplyEntry[]): Promise<void> | undefined {
     this.#assertUsable()
     assert(!this.isLoading, 'nothing is applied while the ledger loads')
-    const { appliedIndex, pauseEnded } = this.#live
-    if (pauseEnded !== null)
-      return pauseEnded.then(() => (this.#isClosed ? undefined : this.apply(entries)))
+    const { appliedIndex, pauseEnded: pause } = this.#live
+    if (pause !== null) return pause.then(() => (this.#isClosed ? undefined : this.apply(entries)))
     const unapplied = entries.filter(entry => entry.index > appliedIndex)
     if (unapplied.length === 0) return undefined
     // Split the batch at the index that `hashAt` is waiting for, so the hash sees exactly that state.

@@ -1,8 +1,8 @@
 // A small random plan in which every list that has filters has several different rows.
 import type { Test } from 'tap'
 import { seededRandom } from '../../support/seeded-random.js'
-import { lightClient } from '../light-client.js'
 import { startNetBox } from '../netbox/netbox.js'
+import { lightClient } from './light-client.js'
 
 export type Json = ReturnType<typeof JSON.parse>
 export type Reply = { readonly status: number; readonly json: Json; readonly next: string | null }

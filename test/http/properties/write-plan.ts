@@ -1,8 +1,8 @@
 // The plan that the write property edits. It has an object of every kind, and hosts that inherit their labels.
 import type { Test } from 'tap'
-import { lightClient } from '../light-client.js'
 import { netboxBodies } from '../netbox/netbox-bodies.js'
 import { startOffice } from '../subnet/office.js'
+import { lightClient } from './light-client.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: the property reads arbitrary fields of responses.
 export type Json = any
