@@ -38,7 +38,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'keep-leading-while-stalled',
-    caughtBy: 'raft/stalled-main-thread',
+    caughtBy: 'raft/stalled-main-thread.long',
     foundAt: 33,
     foundIn: 'liveness',
     module: 'src/raft/stall-watch',
@@ -123,7 +123,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'call-data-fresh-without-a-quorum',
-    caughtBy: 'gateway/reads',
+    caughtBy: 'gateway/reads.long',
     foundAt: 19,
     foundIn: 'raft',
     module: 'src/gateway/freshness',
@@ -131,7 +131,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'overlook-a-suspend',
-    caughtBy: 'gateway/reads',
+    caughtBy: 'gateway/reads.long',
     foundAt: 6,
     foundIn: 'raft',
     module: 'src/raft/state-age',
@@ -318,7 +318,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'promote-a-learner-that-is-behind',
-    caughtBy: 'effects/cluster/member-job',
+    caughtBy: 'effects/cluster/member-job.long',
     foundAt: 4,
     module: 'src/effects/cluster/member-job',
     edits: [
@@ -458,7 +458,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'forget-what-others-have-told',
-    caughtBy: 'raft/disk-rollback/put-back',
+    caughtBy: 'raft/disk-rollback/put-back.long',
     foundAt: 5,
     foundIn: 'put-back',
     module: 'src/raft/disk-rollback/history-watch',
