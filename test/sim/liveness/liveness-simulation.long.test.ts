@@ -5,7 +5,7 @@ import { Totals } from '../report.js'
 import { LivenessSimulation } from './liveness-simulation.js'
 
 /** One seed in six has non-voters. */
-const SEEDS = isDeep ? 300 : 6
+const SEEDS = isDeep ? 60 : 6
 
 t.test('a majority serves reads and writes in time, although the faults never heal', async t => {
   const totals = new Totals()

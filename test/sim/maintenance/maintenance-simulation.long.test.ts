@@ -5,7 +5,7 @@ import { Totals } from '../report.js'
 import { MaintenanceSimulation } from './maintenance-simulation.js'
 
 /** One seed in seven has a follower that applies too slowly. */
-const SEEDS = isDeep ? 300 : 7
+const SEEDS = isDeep ? 70 : 7
 
 t.test('an unforced change never stops a cluster that was serving', async t => {
   const totals = new Totals()

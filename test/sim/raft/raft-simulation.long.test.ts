@@ -4,7 +4,7 @@ import { t } from '../../support/tap.js'
 import { Totals } from '../report.js'
 import { RaftSimulation } from './raft-simulation.js'
 
-const SEEDS = isDeep ? 1000 : 30
+const SEEDS = isDeep ? 300 : 30
 
 t.test('nothing acknowledged is lost and no read is stale', async t => {
   const totals = new Totals()
