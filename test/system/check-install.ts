@@ -43,7 +43,7 @@ export async function checkInstallWithoutCompiler(
   const ipam = join(prefix, 'bin', 'ipam')
   const commit = (await runBash(`git -C '${projectRoot()}' rev-parse HEAD`)).printed.slice(0, 12)
   const { printed } = await runBash(`PATH='${PATH}' '${ipam}' --version`, { directory: empty })
-  t.match(printed, new RegExp(`^ipam \\d+\\.\\d+\\.\\d+ \\(${commit}(-dirty)?\\)\\n$`))
+  t.match(printed, new RegExp(`^ipam \\d+\\.\\d+\\.\\d+(-dev)? \\(${commit}(-dirty)?\\)\\n$`))
 
   const [port] = await freePorts(1)
   const url = `http://127.0.0.1:${port}`
