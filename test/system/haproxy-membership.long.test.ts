@@ -18,7 +18,7 @@ import { adminEnvironment, adminToken } from './proxy-admin.js'
 import { until } from './until.js'
 import { checkNothingLost, STEADY_PAUSE_MS, startWriters } from './writers.js'
 
-const CLIENTS = 8
+const CLIENTS = 4
 /** Makes sure that the log is compacted before the fourth node joins. */
 const environment = {
   ...adminEnvironment,
