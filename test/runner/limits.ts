@@ -36,8 +36,8 @@ export function findExcesses(costs: readonly Cost[], recorded: Durations): Exces
 }
 
 function limitOf(file: string, imports: Imports): number {
-  const exception = LIMIT_EXCEPTIONS[nameOf(file)]
-  if (exception !== undefined) return exception.cpuSeconds
+  const [listed] = LIMIT_EXCEPTIONS.flatMap(({ cpuSeconds }) => cpuSeconds[nameOf(file)] ?? [])
+  if (listed !== undefined) return listed
   const startsNodes = imports.of(file).some(path => NODES_OR_SIMULATOR.test(path))
   return startsNodes ? CPU_SECONDS_MAX.withNodes : CPU_SECONDS_MAX.plain
 }

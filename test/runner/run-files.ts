@@ -52,8 +52,6 @@ for (const event of ['uncaughtException', 'unhandledRejection'] as const) {
 
 // Coverage is measured in this process only. Its children run the bundle, whose coverage nobody reads.
 delete process.env.NODE_V8_COVERAGE
-// Tests start thousands of worker threads and nodes. With a code cache, each starts a tenth of a second sooner.
-process.env.NODE_COMPILE_CACHE ??= resolve('dist', 'test', 'compile-cache')
 const environment = { ...process.env }
 
 /** So that a variable set by one file, such as one that turns off certificate checks, does not reach the next. */

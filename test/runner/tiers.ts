@@ -14,15 +14,85 @@ type Group = {
 /** The limit of a file of the quick or long tier. Its child processes count. */
 export const CPU_SECONDS_MAX = { plain: 5, withNodes: 20 } as const
 
-type Exception = { readonly cpuSeconds: number; readonly why: string }
+type Exceptions = { readonly why: string; readonly cpuSeconds: Readonly<Record<string, number>> }
 
 /** The files that have a higher limit. */
-export const LIMIT_EXCEPTIONS: Readonly<Record<string, Exception>> = {
-  'system/upgrade.long': {
-    cpuSeconds: 120,
-    why: 'CI keeps the rolling upgrade and its rollback, whatever they cost.',
+export const LIMIT_EXCEPTIONS: readonly Exceptions[] = [
+  {
+    why: 'CI keeps the upgrade, the rollback, compatibility and all stored data, whatever they cost.',
+    cpuSeconds: {
+      'programs/programs.long': 300,
+      'store/golden-log.long': 30,
+      'store/migrations.long': 35,
+      'store/older-deletions.long': 25,
+      'system/old-data/backup.long': 80,
+      'system/old-data/cluster.long': 150,
+      'system/old-data/standalone.long': 80,
+      'system/upgrade.long': 300,
+    },
   },
-}
+  {
+    why: 'One scenario starts many real processes, or needs clients that keep writing.',
+    cpuSeconds: {
+      'system/backup.long': 35,
+      'system/haproxy-membership.long': 50,
+      'system/kill.long': 40,
+      'system/power-loss.long': 40,
+      'system/put-back.long': 35,
+      'system/recover.long': 35,
+      'system/snapshot.long': 35,
+      'web/console.long': 30,
+    },
+  },
+  {
+    why: 'It asks every route, list or field.',
+    cpuSeconds: {
+      'http/access/access-matrix.long': 12,
+      'http/access/access-two-worlds.long': 25,
+      'http/paging/all-lists.long': 15,
+      'http/properties/writes.long': 15,
+      'http/search/indexed-filters.long': 10,
+    },
+  },
+  {
+    why: 'Its data must exceed a size that the product fixes, such as that of a page or a slice.',
+    cpuSeconds: {
+      'http/access/member-reads.long': 12,
+      'http/netbox/netbox-change-log.long': 10,
+      'http/page-walks.long': 10,
+      'http/server/preview-budget.long': 8,
+      'store/checkpoint.long': 8,
+      'store/dry-run/long-previews.long': 8,
+      'store/vacuum.long': 25,
+      'system/main-thread/no-fsync.long': 50,
+    },
+  },
+  {
+    why: 'It compares random or exhaustive cases with a slow judge, or simulates a long time.',
+    cpuSeconds: {
+      'effects/cluster/clock-cases.long': 30,
+      'export/whole.long': 8,
+      'import/plan/preview-true.long': 35,
+      'import/plan/sources/following/following.long': 12,
+      'ledger/features/allocations/placements.long': 15,
+      'ledger/model.long': 12,
+      'ledger/space/free-space/deep-choice.long': 12,
+      'ledger/space/free-space/index-tree.long': 10,
+      'ledger/walk/episodes.long': 15,
+      'sim/simulation.long': 40,
+      'store/search-index/addresses.long': 12,
+    },
+  },
+  {
+    why: 'Each case opens a store on disk, which starts worker threads.',
+    cpuSeconds: {
+      'store/check/check.long': 10,
+      'store/restore/dhcp.long': 8,
+      'store/search-index/lives.long': 10,
+      'store/search-index/parts.long': 8,
+    },
+  },
+]
 
 /** A file belongs to the first group of its tier that matches. */
 export const GROUPS: readonly Group[] = [
