@@ -24,7 +24,6 @@ import {
   type HttpServer,
   type ReadinessCheck,
 } from '../../src/http/index.js'
-import type { OpenReader } from '../../src/import/index.js'
 import {
   type Admission,
   defaultServiceOptions,
@@ -88,8 +87,6 @@ export class Harness {
   sealer = new Sealer(null, systemRandom)
   /** Without it the node has no CA, and invites nobody. A test may set it before the start. */
   admission: Admission | null = null
-  /** A test of the reader's child process sets this to undefined before the start. */
-  openReader: OpenReader | undefined = openReaderInThread
   /** Schedules the server's timers; a test may replace it. */
   setTimer = afterTimeout
   /** Added to the server's monotonic time, so that a test need not wait. */
@@ -162,7 +159,7 @@ export class Harness {
     this.service = new Service(this.#serviceOptions, {
       timeMs: () => gateway.timeMs,
       gateway,
-      openReader: this.openReader,
+      openReader: openReaderInThread,
       store: gateway.store,
       ...(this.admission === null ? {} : { admission: this.admission }),
       raft: {
