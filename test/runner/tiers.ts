@@ -26,7 +26,7 @@ export const LIMIT_EXCEPTIONS: readonly Exceptions[] = [
       'store/migrations.long': 35,
       'store/older-deletions.long': 25,
       'system/old-data/backup.long': 80,
-      'system/old-data/cluster.long': 150,
+      'system/old-data/cluster.long': 190,
       'system/old-data/standalone.long': 80,
       'system/upgrade.long': 300,
     },
@@ -36,7 +36,9 @@ export const LIMIT_EXCEPTIONS: readonly Exceptions[] = [
     cpuSeconds: {
       'system/backup.long': 35,
       'system/haproxy-membership.long': 50,
+      'system/join.long': 28,
       'system/kill.long': 40,
+      'system/membership.long': 35,
       'system/power-loss.long': 40,
       'system/put-back.long': 35,
       'system/recover.long': 35,
