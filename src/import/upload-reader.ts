@@ -114,7 +114,8 @@ function* readWithNames(upload: Upload): Generator<ReadAnswer, Reading> {
   const { wanted, isKept } = upload
   for (let lookups = 0; ; lookups++) {
     const reading = readOnce(upload)
-    const [question, foundBefore] = [wanted.takeNew(), wanted.foundCount]
+    const question = wanted.takeNew()
+    const foundBefore = wanted.foundCount
     if (isKept && question.names.length > 0 && lookups < LOOKUPS_MAX)
       yield { type: 'names', question }
     if (wanted.foundCount > foundBefore) continue
