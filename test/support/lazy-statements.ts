@@ -7,12 +7,13 @@ type Prepare = (sql: string) => Statement
 /** These set the form of a statement's results, and return the statement. */
 const MODES: readonly (string | symbol)[] = ['pluck', 'raw']
 const connection: Database = Object.getPrototypeOf(connect(':memory:').close())
-const { prepare: driverPrepare } = connection
 
 /** `ConnectionGuard` and `WriteJournal` assign their wrappers to `db.prepare`. Each wrapper is made lazy here. */
 export function withLazyStatements<Opened>(open: () => Promise<Opened>): Promise<Opened> {
-  definePrepare(connection, driverPrepare)
-  const restored = { value: driverPrepare, writable: true }
+  // A test may have wrapped the driver's method since this module was loaded, for example to count rows.
+  const { prepare } = connection
+  definePrepare(connection, prepare)
+  const restored = { value: prepare, writable: true }
   return open().finally(() => Object.defineProperty(connection, 'prepare', restored))
 }
 

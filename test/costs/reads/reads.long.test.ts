@@ -4,7 +4,7 @@ import { isDeep } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
 import { EXCEPTIONS, UNMEASURED } from './exceptions.js'
 import { findOffenders, findRejected, findUnneeded } from './findings.js'
-import type { Measurement } from './growth.js'
+import { COUNTERS, type Measurement } from './growth.js'
 import { hasChosenRoutes, isChosen, measureInProcess, TIMEOUT_MS } from './measure-in-process.js'
 
 const withParameters = isDeep || hasChosenRoutes
@@ -20,6 +20,8 @@ t.test('a read costs what its response costs', { timeout: TIMEOUT_MS }, async t 
     Object.keys(UNMEASURED).filter(isChosen).sort(),
     'all other routes are measured',
   )
+  const counted = COUNTERS.filter(name => measurements.some(({ large }) => large[name] > 0))
+  if (!hasChosenRoutes) t.strictSame(counted, COUNTERS, 'the meter sees both kinds of work')
   t.strictSame(findRejected(measurements), [], 'every request is valid')
   t.strictSame(findOffenders(measurements, EXCEPTIONS), [], 'no request reads too much')
   if (!withParameters) return
