@@ -116,10 +116,10 @@ finish() {
   # For those who see only the end of the output: the steps, the groups' times, what was skipped, and the start of each failure.
   cat "$notes/steps"
   grep -E '^(group |figure: |resumed: |skipped, as )' "$log"
-  # The details of a failure begin with `FAILED`, and end with the command that repeats it.
+  # The details of a failure begin with `FAILED`, and end with the command that repeats it. The log has them twice.
   awk '/^FAILED  / { text = ""; count = 0 }
     count++ < 10 { text = text $0 "\n" }
-    /^  (alone|again): |^    CI skips only / { printf "%s", text }' "$log" | cut -c1-200
+    /^  (alone|again): |^    CI skips only / { if (!seen[text]++) printf "%s", text }' "$log" | cut -c1-200
   line="$passed passed, $failed failed"
   if [ "$skipped" -ne 0 ]; then line="$line, $skipped skipped"; fi
   echo "$line"

@@ -107,11 +107,12 @@ export class Report {
     }
   }
 
-  /** Prints the first line now, and the details at the end of the run. */
+  /** Prints the failure now, so that it can be fixed while a long run goes on. The summary repeats it. */
   private failure(what: string, details: string): void {
+    const text = `\nFAILED  ${what}\n${details}`
     this.failed += 1
-    this.failures.push(`\nFAILED  ${what}\n${details}`)
-    this.write(`FAILED  ${what.split('\n', 1)}\n`)
+    this.failures.push(text)
+    this.write(text)
   }
 
   private elapsedText(): string {
