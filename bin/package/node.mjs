@@ -1,5 +1,5 @@
 // The Node that goes into the packages is the one that is running. Not every build of it works on another machine.
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 
 const ADVICE = 'Run this with a Node from https://nodejs.org, nvm or NodeSource.'
@@ -26,12 +26,20 @@ export function checkNode() {
   nodeLicenceFile()
 }
 
-/** @throws if there is none */
+/**
+ * The packages redistribute Node, so they must include its licence.
+ * @throws if there is none
+ */
 export function nodeLicenceFile() {
+  const named = process.env.IPAM_NODE_LICENSE
+  if (named) {
+    if (existsSync(named) && statSync(named).isFile()) return named
+    throw new Error(`IPAM_NODE_LICENSE names ${named}, which is not a file.`)
+  }
   const prefix = dirname(dirname(process.execPath))
   const file = LICENCE_PLACES.map(place => join(prefix, place)).find(existsSync)
   if (file !== undefined) return file
   throw new Error(
-    `${process.execPath} cannot be packed: its licence is not in ${join(prefix, 'LICENSE')}. ${ADVICE}`,
+    `${process.execPath} cannot be packed: its licence is not in ${join(prefix, 'LICENSE')}. Set IPAM_NODE_LICENSE to the path of the LICENSE file of Node ${process.version}.`,
   )
 }

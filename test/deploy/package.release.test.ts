@@ -1,6 +1,6 @@
 // Makes the packages, and uses them as their users do: with tar, apt and systemd.
 import { execFile, spawnSync } from 'node:child_process'
-import { chmodSync, readdirSync } from 'node:fs'
+import { chmodSync, existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { freePorts, projectRoot } from '../support/processes.js'
@@ -36,9 +36,18 @@ const RUNNING = [
   '  console:           http://127.0.0.1:8080/ui/',
 ]
 
+/** Some images have Node without its licence. These packages are thrown away, so a placeholder is enough. */
+function licenceVariable(): NodeJS.ProcessEnv {
+  if (existsSync(join(process.execPath, '..', '..', 'LICENSE'))) return {}
+  const path = join(temporaryDirectory(t), 'LICENSE')
+  writeFileSync(path, 'Node.js is licensed under the terms that this placeholder stands for.\n')
+  return { IPAM_NODE_LICENSE: path }
+}
+const licence = licenceVariable()
+
 function makePackages(environment: NodeJS.ProcessEnv = {}): Promise<unknown> {
   const args = [join(projectRoot(), 'bin', 'package.mjs'), packages]
-  const env = { ...environmentWithoutTestHooks(), ...environment }
+  const env = { ...environmentWithoutTestHooks(), ...licence, ...environment }
   return promisify(execFile)(process.execPath, args, { env })
 }
 
@@ -51,6 +60,12 @@ async function linesOf(script: string): Promise<string[]> {
 t.test('a Node that needs other libraries is refused', { skip: noDeb }, async t => {
   const refusal = /cannot be packed: it needs libraries that other machines lack \(.*libz\.so\.1/
   await t.rejects(makePackages({ LD_PRELOAD: 'libz.so.1' }), refusal)
+  t.same(readdirSync(packages), [])
+})
+
+t.test('a named licence that does not exist is refused', { skip: noTarball }, async t => {
+  const refusal = /IPAM_NODE_LICENSE names missing.txt, which is not a file/
+  await t.rejects(makePackages({ IPAM_NODE_LICENSE: 'missing.txt' }), refusal)
   t.same(readdirSync(packages), [])
 })
 
