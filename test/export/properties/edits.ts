@@ -17,6 +17,11 @@ export type Edit = {
 }
 
 const ALL_ROWS_RATE = 0.05
+/**
+ * Every entry that has one of these fields is edited, because a single one would often refuse the edit. Few definitions
+ * can take another type, and an import does not change the DHCP details of a host that is served.
+ */
+const SELDOM_EDITABLE = new Set(['field.type', 'address.other_macs', 'address.dhcp_host_settings'])
 
 export function* drawEdits(
   entries: readonly Fields[],
@@ -32,11 +37,12 @@ export function* drawEdits(
   }
   for (const kind of entryKinds)
     for (const field of fieldsByEntryKind[kind]) {
-      const filled = pick(entries.filter(one => one.entry === kind && field in one))
+      const allFilled = entries.filter(one => one.entry === kind && field in one)
+      const filled = pick(allFilled)
       const empty = pick(entries.filter(one => one.entry === kind && !(field in one)))
-      // Few definitions can take another type, so one that is drawn would seldom show that edit applied.
-      const isRare = kind === 'field' && field === 'type'
-      const chosen = isRare ? entries.filter(one => one.entry === kind) : [filled, empty]
+      const chosen = SELDOM_EDITABLE.has(`${kind}.${field}`)
+        ? [...allFilled, empty]
+        : [filled, empty]
       for (const entry of chosen.filter(one => one !== undefined)) {
         const values = otherValues[field](entry[field], { entry, entries, nowMs })
         const typed = pick(
