@@ -43,9 +43,10 @@ t.test('a scope that serves', { skip: noBrowser || needsLab('busybox').skip }, a
     t.match(await panel.textContent(), 'laptop')
     await page.getByRole('link', { name: 'Replies to this MAC' }).click()
     const answer = page.getByRole('row').filter({ hasText: 'REQUEST → ACK' }).first()
+    // The reason appears only when the texts have loaded.
+    await answer.getByText('The address was free.').waitFor()
     t.match(await answer.textContent(), ip)
     t.match(await answer.textContent(), MAC)
-    t.match(await answer.textContent(), 'The address was free.')
   })
 
   await t.test('an edit sends only what was changed, and the form leads to the range', async t => {
