@@ -18,6 +18,7 @@ const NODES = ['10.0.0.11', '10.0.0.12', '10.0.0.13']
 const UPSTREAM = '10.0.0.2'
 /** Of no real key, so that whatever is validated fails. */
 const ANCHOR = `1 8 2 ${'AB'.repeat(32)}`
+const TIMEOUT_NOTE = /^;; communications error to .*: timed out\n/gm
 
 type Resolver = {
   /** The example's language on the page. */
@@ -124,8 +125,9 @@ t.test('resolvers forward as the manual says', { skip }, async t => {
     const name = `${hostname}.lab.example`
     for (const { address, command } of resolvers)
       await t.test(`${command[0]} finds ${name}`, { skip: missing(command[0]) }, async t => {
-        const dig = (...question: string[]) => run('dig', `@${address}`, ...question)
-        // A resolver may lose a question on its way to a node that is down, and the client then asks again.
+        // A resolver may lose a question on its way to a node that is down. dig then prints a note, and asks again.
+        const dig = async (...question: string[]) =>
+          (await run('dig', `@${address}`, ...question)).replace(TIMEOUT_NOTE, '')
         await until('the zone is found', async () =>
           (await dig('+time=1', `no-${name}`)).includes('status: NXDOMAIN'),
         )
