@@ -15,7 +15,7 @@ import {
 import { appliedIndexOf, metricOf } from './cluster-queries.js'
 import { allocate, call, createNetwork } from './http.js'
 import { until } from './until.js'
-import { checkNothingLost, startWriters } from './writers.js'
+import { checkNothingLost, STEADY_PAUSE_MS, startWriters } from './writers.js'
 
 /** Well over twice the entries that `withSmallLog` keeps. */
 const WRITES = 3_000
@@ -38,9 +38,16 @@ t.test('a node that joins after log compaction starts from a snapshot', async t 
   const { daemons, urls } = cluster
   const network = await createNetwork(urls[0] as string, '10.0.0.0/12')
   const leader = await leaderAmong(daemons)
-  const writers = startWriters({ urls, networkId: network.id, clients: CLIENTS })
+  const writers = startWriters({
+    urls,
+    networkId: network.id,
+    clients: CLIENTS,
+    pauseMs: STEADY_PAUSE_MS,
+  })
   t.teardown(() => writers.stop())
-  while ((await appliedIndexOf(leader.url)) < WRITES) await sleep(100)
+  await writers.atFullSpeed(async () => {
+    while ((await appliedIndexOf(leader.url)) < WRITES) await sleep(100)
+  })
   await until('every node has compacted its log', async () => {
     const firsts = await Promise.all(urls.map(firstIndexOf))
     return firsts.every(first => first > 1)
@@ -50,13 +57,15 @@ t.test('a node that joins after log compaction starts from a snapshot', async t 
   killOnTeardown(t, [joiner])
   joiner.start()
   const body = { node_id: 4, addr: peerAddress }
-  const added = await call(leader.url, '/api/v1/cluster/nodes', { method: 'POST', body })
-  t.equal(added.status, 204)
-  await until(
-    'node 4 is listed as a member',
-    async () => (await memberOf(leader.url, 4))?.role !== undefined,
-  )
-  await joiner.end('SIGKILL')
+  await writers.atFullSpeed(async () => {
+    const added = await call(leader.url, '/api/v1/cluster/nodes', { method: 'POST', body })
+    t.equal(added.status, 204)
+    await until(
+      'node 4 is listed as a member',
+      async () => (await memberOf(leader.url, 4))?.role !== undefined,
+    )
+    await joiner.end('SIGKILL')
+  })
   joiner.start()
   await joiner.ready()
   t.ok((await metricOf(joiner.url, 'raft_snapshots_installed_total')) <= 1)
@@ -71,7 +80,7 @@ t.test('a node that joins after log compaction starts from a snapshot', async t 
   )
   t.equal(status, 0, `it can become the leader: ${stdout}`)
   t.equal(await leaderAmong([...daemons, joiner]), joiner)
-  await joiner.end('SIGKILL')
+  await writers.atFullSpeed(() => joiner.end('SIGKILL'))
   joiner.start()
   await joiner.ready()
   const reports = await writers.stop()

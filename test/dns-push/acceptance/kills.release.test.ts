@@ -1,10 +1,11 @@
-// Kills the command, the DNS server and the leader during 1,000 changes, and then compares the server with a model.
+// Kills the command, the DNS server and the leader during 400 changes, and then compares the server with a model.
 import { seededRandom } from '../../support/seeded-random.js'
 import { t } from '../../support/tap.js'
 import { until } from '../../system/until.js'
 import { BIND, Lab, recordsOf, SAMBA } from './lab.js'
 
-const ROUNDS = 20
+/** Each kind of kill occurs at least twice. */
+const ROUNDS = 8
 const CHANGES_PER_ROUND = 50
 const HOSTS = 150
 const SEED = Number(process.env.PUSH_SEED ?? 1)

@@ -7,7 +7,8 @@ import { foundSeedsOf } from '../../support/found-seeds.js'
 import { t } from '../../support/tap.js'
 import { walk } from './walk.js'
 
-const EPISODES = isDeep ? 40 : 2
+/** `npm run soak` walks further, with new seeds. */
+const EPISODES = isDeep ? 10 : 2
 /** Each test seed has episodes of its own, beyond those of episodes.long.test.ts. */
 const FIRST_SEED = 1000 * testSeed
 

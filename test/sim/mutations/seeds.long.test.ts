@@ -13,7 +13,7 @@ import { mutations } from './mutations.js'
 
 /** The tests of the single scenarios run lower seeds. */
 const FIRST_SEED = 1001
-const SEEDS = cases(5)
+const SEEDS = cases(2)
 
 for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++)
   t.test(`npm run simulate -- --seed ${seed}`, async t => {

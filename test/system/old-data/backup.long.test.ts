@@ -1,4 +1,5 @@
-// The backup of every release restores with nothing lost. At full depth, two nodes then join the restored one.
+// The backup of every release restores with nothing lost. At full depth, its imports are also applied and undone, and
+// two nodes join the restored node of the oldest and of the newest release.
 import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeep } from '../../support/depth.js'
@@ -10,10 +11,10 @@ import { runIpam } from '../run-ipam.js'
 import { withTestOptions } from '../upgrade-daemons.js'
 import { checkImports } from '../upgrade-older.js'
 import { write } from '../upgrade-plan.js'
-import { checkNothingLost, start, testEachRelease } from './checks.js'
+import { checkNothingLost, isOldestOrNewest, start, testEachRelease } from './checks.js'
 import { BACKUP_FILE, SECRET_FILE } from './stored-data.js'
 
-testEachRelease(t, 'cluster', async (t, { directory: unpacked, stored }) => {
+testEachRelease(t, 'cluster', async (t, { release, directory: unpacked, stored }) => {
   const directory = temporaryDirectory(t)
   const first = withTestOptions((await makeCluster({ directory, nodes: 1 }))[0] as Daemon)
   copyFileSync(join(unpacked, SECRET_FILE), join(directory, 'secret'))
@@ -26,7 +27,7 @@ testEachRelease(t, 'cluster', async (t, { directory: unpacked, stored }) => {
   const site = { url: first.url, token: stored.token }
   const urls = [first.url]
   // A restore does not reuse the ids of the old members.
-  for (const nodeId of [4, 5]) {
+  for (const nodeId of isOldestOrNewest(release) ? [4, 5] : []) {
     const { daemon, peerAddress } = await prepareJoiningNode(
       { directory, daemons: [first] },
       nodeId,

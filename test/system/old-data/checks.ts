@@ -27,6 +27,11 @@ export function testEachRelease(
     })
 }
 
+/** Some checks see little but migrated data, which is alike for all releases. They use the oldest and the newest. */
+export function isOldestOrNewest(release: Release): boolean {
+  return release === RELEASES[0] || release === RELEASES.at(-1)
+}
+
 export async function start(t: Test, daemons: readonly Daemon[]): Promise<void> {
   killOnTeardown(t, daemons)
   for (const daemon of daemons) daemon.start()

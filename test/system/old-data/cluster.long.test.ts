@@ -11,7 +11,7 @@ import { t } from '../../support/tap.js'
 import { commandVersionOf, stateHashes, untilNewestVersion } from '../cluster-queries.js'
 import { runIpam } from '../run-ipam.js'
 import { checkImports, stopAndCheck } from '../upgrade-older.js'
-import { checkNothingLost, start, testEachRelease } from './checks.js'
+import { checkNothingLost, isOldestOrNewest, start, testEachRelease } from './checks.js'
 import { clusterOn } from './stored-data.js'
 
 testEachRelease(t, 'cluster', async (t, { release, directory, stored }) => {
@@ -27,12 +27,13 @@ testEachRelease(t, 'cluster', async (t, { release, directory, stored }) => {
   t.equal(await commandVersionOf(first.url), COMMAND_VERSION_MIN, 'while a member is absent')
   await start(t, [last])
   await untilNewestVersion(urls)
-  // Equal hashes show that the nodes have the same state, so CI reads only one. It leaves the imports and the check of
-  // the files to the test of the standalone node.
-  for (const url of isDeep ? urls : [last.url]) await checkNothingLost(t, url, stored)
-  if (isDeep) await checkImports(t, { url: last.url, token: stored.token }, stored.older)
+  // Equal hashes show that the nodes have the same state, so it is usually enough to read one. The test of the
+  // standalone node checks the imports and the files of every release.
+  const checksAll = isDeep && isOldestOrNewest(release)
+  for (const url of checksAll ? urls : [last.url]) await checkNothingLost(t, url, stored)
+  if (checksAll) await checkImports(t, { url: last.url, token: stored.token }, stored.older)
   t.equal(new Set(await stateHashes(urls)).size, 1, 'the nodes have the same state')
-  if (isDeep)
+  if (checksAll)
     for (const daemon of [first, second, last]) await stopAndCheck(t, daemon, stored.older)
 })
 

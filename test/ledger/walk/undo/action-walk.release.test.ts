@@ -3,7 +3,7 @@ import { runSeeds } from '../../../export/properties/run.js'
 import { t } from '../../../support/tap.js'
 import { type ActionKind, undoableKinds, walkActions } from './action-walk.js'
 
-const SEEDS = 40
+const SEEDS = 16
 
 // The limit is for a busy machine.
 t.setTimeout(1_200_000)

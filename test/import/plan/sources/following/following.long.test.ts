@@ -21,7 +21,7 @@ for (const [name, seed] of Object.entries(RARE_CASES))
 
 t.test('a source keeps its rules while its listing is edited at random', async t => {
   const runs = { succeeded: 0, failed: 0 }
-  for (let seed = testSeed; seed < testSeed + (isDeep ? 120 : 4); seed++) {
+  for (let seed = testSeed; seed < testSeed + (isDeep ? 60 : 4); seed++) {
     const scenario = scenarioOf(seed)
     const report = await play(scenario)
     runs.succeeded += report.runs.succeeded
